@@ -49,7 +49,7 @@ class OnePlaceDecidesTest {
                 .containsExactlyInAnyOrder(
                         "CallLog", // finds the entry of a failed call
                         "ServiceCaller", // tells why a service has no instance with TLS
-                        "CallStatus",
+                        "InstanceDisplayState",
                         "CatalogKeeper", // counts the peers that reply
                         "ClusterRegistrations", // finds what clients have registered at other
                         // bridges

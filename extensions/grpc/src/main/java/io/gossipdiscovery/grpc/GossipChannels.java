@@ -33,13 +33,14 @@ public final class GossipChannels {
     private GossipChannels() {}
 
     /**
-     * Returns the builder of a channel whose calls a {@link io.gossipdiscovery.routing.Caller}
-     * distributes among the instances of a service. To choose another policy, call {@link
-     * ManagedChannelBuilder#defaultLoadBalancingPolicy} on it.
+     * Returns a builder for a channel that balances its calls across the instances of a service,
+     * using a {@link io.gossipdiscovery.routing.Caller}. To choose another policy, call {@link
+     * ManagedChannelBuilder#defaultLoadBalancingPolicy} on the builder.
      *
-     * @param node if it is closed, the channel keeps the last known instances
-     * @param target {@code gossip:///service}, or any other target of gRPC. If it is invalid,
-     *     {@code build} throws an {@link IllegalArgumentException}
+     * @param node the node that discovers the instances. After it is closed, the channel keeps the
+     *     last known instances
+     * @param target {@code gossip:///service}, or any other gRPC target. If it is invalid, {@code
+     *     build} throws an {@link IllegalArgumentException}
      */
     public static ManagedChannelBuilder<?> newBuilder(
             GossipDiscovery node, String target, ChannelCredentials credentials) {

@@ -68,7 +68,10 @@ public interface GossipTestCluster extends AutoCloseable {
     /** Ends the partition. */
     void heal();
 
-    /** Waits up to a minute. See {@link #awaitConverged(Duration)}. */
+    /**
+     * Waits up to a minute until all nodes agree on the instances. See {@link
+     * #awaitConverged(Duration)}.
+     */
     void awaitConverged();
 
     /**
@@ -81,8 +84,8 @@ public interface GossipTestCluster extends AutoCloseable {
     void awaitConverged(Duration timeout);
 
     /**
-     * Undoes all changes since the start: ends the partition, restarts stopped nodes and restores
-     * the first instances. Returns when the cluster has converged.
+     * Undoes all changes since the start: heals the partition, restarts stopped nodes and restores
+     * the initial instances. Returns when the cluster has converged.
      */
     void reset();
 

@@ -197,7 +197,7 @@ public final class GossipDiscoveryAutoConfiguration {
 
     /**
      * Drains the instances of a child context at shutdown. The context that owns the node uses the
-     * bean above instead.
+     * bean {@code gossipDrain} instead.
      */
     @Bean
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)

@@ -16,7 +16,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Lets Feign clients retry on another instance if they cannot connect, and marks their failovers.
+ * Lets Feign clients retry on another instance if they cannot connect, and adds a header to calls
+ * that go to another site.
  *
  * @since 0.1.0
  */

@@ -22,8 +22,8 @@ import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.annotation.Bean;
 
 /**
- * Lets Spring Cloud LoadBalancer choose by what earlier calls have shown, and sends a safe request
- * to another instance if the client cannot connect.
+ * Makes Spring Cloud LoadBalancer avoid instances whose recent calls failed or were slow. It also
+ * retries a safe request, such as a GET, on another instance if the client cannot connect.
  *
  * @since 0.1.0
  */
@@ -36,7 +36,10 @@ import org.springframework.context.annotation.Bean;
 @LoadBalancerClients(defaultConfiguration = GossipLoadBalancerClientConfiguration.class)
 public final class GossipLoadBalancerAutoConfiguration {
 
-    /** Lets HTTP clients send a safe request to another instance if they cannot connect. */
+    /**
+     * Lets HTTP clients retry a GET, HEAD or OPTIONS request on another instance if they cannot
+     * connect.
+     */
     @Bean
     @ConditionalOnMissingBean
     @ConditionalOnProperty(

@@ -40,8 +40,8 @@ import org.springframework.core.env.Environment;
 import java.util.Objects;
 
 /**
- * Adds a caller to the context that Spring Cloud LoadBalancer creates for each called service,
- * together with the beans that give it the instances and tell it about the calls.
+ * Configures the child context that Spring Cloud LoadBalancer creates for each called service. Its
+ * beans look up the instances, choose one for each call, and record the outcomes.
  *
  * @since 0.1.0
  */

@@ -16,8 +16,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 
 /**
- * Lets Spring Cloud Gateway on WebMVC send a safe request to another instance if it cannot connect,
- * and marks its failovers.
+ * Lets Spring Cloud Gateway on WebMVC retry a safe request, such as a GET, on another instance if
+ * it cannot connect. It also adds a header to calls that go to another site.
  *
  * @since 0.1.0
  */
@@ -35,7 +35,10 @@ public final class GossipMvcGatewayAutoConfiguration {
         return new MvcGatewayFailoverHeader();
     }
 
-    /** Does nothing if the application has its own {@link ProxyExchange}. */
+    /**
+     * Adds connection retries to the gateway's default {@link ProxyExchange}. Backs off if the
+     * application defines its own.
+     */
     @Bean
     @ConditionalOnBean(value = ConnectRetry.class, name = "restClientProxyExchange")
     @ConditionalOnMissingBean

@@ -11,8 +11,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /**
- * Reports settings that do not exist or whose module is missing. Applies even if the node is
- * switched off, because the check of service names in certificates does too.
+ * Reports unknown settings, and settings whose module is missing. It applies even if gossip is
+ * disabled, because the settings for certificate verification still take effect then.
  *
  * @since 0.1.0
  */

@@ -8,7 +8,10 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 
 import java.util.List;
 
-/** Matches if {@code gossip.discovery.join.ready-seeds} has an entry, in any form of a list. */
+/**
+ * Matches if {@code gossip.discovery.join.ready-seeds} has at least one entry, whether
+ * comma-separated or indexed.
+ */
 final class OnReadySeedsCondition implements Condition {
 
     @Override

@@ -19,14 +19,14 @@ import java.util.List;
  * Looks up service instances in the node's catalog, and returns those that a {@link Router}
  * chooses.
  *
- * <p>The answer does not depend on this application's calls, because it also feeds the routes of
- * gateways and Spring Boot Admin. So it includes ejected instances and those without a port. Only
- * the load balancer leaves them out.
+ * <p>The result does not depend on the outcome of this application's calls, because gateway routes
+ * and Spring Boot Admin also use it. It therefore includes instances that the load balancer skips,
+ * such as those without a port or with failed connections.
  *
- * <p>Thread-safe. Does no I/O, and takes no lock while nothing changes. If the network fails, it
+ * <p>Thread-safe. It does no I/O, and takes no lock while nothing changes. If the network fails, it
  * returns the last known instances. Service names are not case-sensitive.
  *
- * <p>Works while the application starts, too. In the first seconds, a lookup {@linkplain
+ * <p>It can be used while the application starts. In the first seconds, a lookup {@linkplain
  * GossipNode#awaitCatalog waits} for the node to join, except on an event loop.
  *
  * @since 0.1.0
@@ -57,14 +57,18 @@ public class GossipDiscoveryClient implements DiscoveryClient {
         this.listing = filtered.withInstancesWithoutPort();
     }
 
-    /** Returns a router with the filters of this client, which knows nothing about calls. */
+    /**
+     * Returns a router that applies this client's instance filters. It does not take failed calls
+     * into account.
+     */
     @UnstableApi
     public Router router() {
         return router;
     }
 
     /**
-     * Returns whether the lookup of a service, or of all if it is null, returns without waiting.
+     * Returns whether a lookup would return without waiting for the node to join. A null {@code
+     * service} stands for all services.
      */
     boolean isReady(@Nullable String service) {
         return node.isCatalogReady(service);

@@ -63,12 +63,14 @@ public class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
     }
 
     /**
-     * Starts the node, which may block, and then waits for its first view without holding a thread.
+     * Starts the node, which may block, and then waits without blocking until it has received the
+     * cluster's member list.
      */
     private Mono<Long> whenReady(@Nullable String service) {
         return reactiveProbe()
                 .subscribeOn(Schedulers.boundedElastic())
-                .onErrorComplete(any -> client.isReady(service)) // a stopped node has its last view
+                // A stopped node keeps its catalog.
+                .onErrorComplete(any -> client.isReady(service))
                 .thenMany(Flux.interval(InitialViewWaiter.POLL_INTERVAL))
                 .filter(any -> client.isReady(service))
                 .next();

@@ -30,8 +30,9 @@ public final class GossipServiceInstance implements ServiceInstance {
     public static final String SCHEME = "scheme";
 
     /**
-     * Metadata key for the other site in which an instance runs. The zone of such an instance ends
-     * in the site, as in {@code a--west}. An {@link InstanceFilter} sees neither.
+     * The metadata key for the name of the remote site in which an instance runs. The zone of such
+     * an instance also has the site as a suffix, as in {@code a--west}. The entry and the suffix
+     * are added only after each {@link InstanceFilter} has run.
      */
     @UnstableApi public static final String SITE = ClientView.SITE;
 
@@ -43,15 +44,15 @@ public final class GossipServiceInstance implements ServiceInstance {
     private final Map<String, String> announced;
     private final Map<String, String> metadata;
 
-    /** Wraps an instance with the names that its node has announced. */
+    /** Wraps an instance, keeping its service name and id unchanged. */
     public GossipServiceInstance(Instance instance) {
         this(instance, new ClientView(instance.service(), instance.id(), instance.metadata()));
     }
 
     /**
-     * Wraps an instance that a caller has found under a name. If it runs in {@linkplain #SITE
-     * another site}, the site is part of its service id for a name such as {@code orders--west},
-     * and part of its instance id for the plain name.
+     * Wraps an instance that was looked up as {@code askedName}. For an instance of {@linkplain
+     * #SITE another site}, the site name is added to the service id if the lookup named the site,
+     * as in {@code orders--west}, and otherwise to the instance id.
      */
     @UnstableApi
     public static GossipServiceInstance of(String askedName, Instance instance) {

@@ -5,11 +5,11 @@ import io.gossipdiscovery.model.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Another node joined, changed its status or restarted, as this node sees it. Listeners run one
- * after the other on a thread of the starter. A slow listener may miss intermediate states.
+ * Published when this node sees another node join, change its status or restart. Listeners run
+ * sequentially on a background thread, and a slow listener may miss intermediate states.
  *
- * @param before previous state at the same address, or null if the node is new
- * @param after current state
+ * @param before the previous state of the member at the same address, or null if it is new
+ * @param after the current state of the member
  * @since 0.1.0
  */
 public record MemberChangedEvent(@Nullable Member before, Member after) {}

@@ -6,8 +6,9 @@ import java.util.List;
 
 /**
  * Published when the result of {@code DiscoveryClient.getInstances} changes for a service that
- * {@code getServices} lists. An ejection is no such change. Listeners run one after the other on a
- * thread of the starter. A slow listener may miss intermediate states.
+ * {@code getServices} lists. It is not published when the load balancer merely avoids an instance
+ * after failed calls. Listeners run sequentially on a background thread, and a slow listener may
+ * miss intermediate states.
  *
  * @param service name of the service
  * @param before previous instances; empty if the service is new

@@ -6,8 +6,8 @@ import io.gossipdiscovery.catalog.Site;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Another site appeared, changed its {@linkplain Site#state state} or is gone, as this node sees
- * it. Listeners run one after the other on a thread of the starter. A slow listener may miss
+ * Published when this node sees another site appear, change its {@linkplain Site#state state} or
+ * disappear. Listeners run sequentially on a background thread, and a slow listener may miss
  * intermediate states.
  *
  * @param name name of the site

@@ -49,12 +49,12 @@ public interface GossipNode {
     Catalog catalog();
 
     /**
-     * Returns the same as {@link #catalog}, but not before the node has its first view of the
-     * cluster. Starts the node if it has never run.
+     * Returns the {@link #catalog}, after waiting until the node has received the cluster's member
+     * list. Starts the node if it has never run.
      *
-     * <p>Blocks only shortly after the node has started: for a few seconds, or up to the join
-     * timeout if that is longer. Never blocks an event loop of Reactor or Netty. Logs a warning
-     * once if it returns without a view.
+     * <p>It blocks only shortly after the node has started: for a few seconds, or up to the join
+     * timeout if that is longer. It never blocks an event loop of Reactor or Netty. If it has to
+     * return before the member list has arrived, it logs a warning once.
      *
      * @throws StartFailedException if this call starts the node, and it cannot listen
      */
@@ -62,8 +62,8 @@ public interface GossipNode {
     Catalog awaitCatalog();
 
     /**
-     * Does the same as {@link #awaitCatalog()} for the lookup of one service, which the warning
-     * names.
+     * Returns the catalog for looking up one service, waiting as {@link #awaitCatalog()} does. If
+     * the wait times out, the logged warning names the service.
      *
      * @throws StartFailedException if this call starts the node, and it cannot listen
      */

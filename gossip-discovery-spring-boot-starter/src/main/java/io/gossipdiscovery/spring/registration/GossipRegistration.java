@@ -14,8 +14,9 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * An instance that this application registers. Until its web server has started, the application
- * itself has the port of {@code server.port}, which is 0 for a random one. Thread-safe.
+ * A service instance that this application registers. Until the web server has started, the
+ * application's main registration reports the configured {@code server.port}, which is 0 for a
+ * random port. Thread-safe.
  *
  * @since 0.1.0
  */

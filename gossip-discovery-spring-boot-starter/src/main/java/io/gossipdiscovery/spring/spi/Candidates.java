@@ -18,9 +18,9 @@ import java.util.List;
 @UnstableApi
 public record Candidates(List<Candidate<ServiceInstance>> all, int needed) {
     /**
-     * Copies the list.
+     * Creates the record with an immutable copy of the list.
      *
-     * @throws IllegalArgumentException if fewer than one instance is needed
+     * @throws IllegalArgumentException if {@code needed} is less than 1
      */
     public Candidates {
         all = List.copyOf(all);

@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 @UnstableApi
 public interface RegistryMerger {
     /**
-     * The metadata key of the id that an instance has in both registries. Consul allows no dot in
-     * it.
+     * The metadata key of the id that identifies an instance in both registries. It has a hyphen,
+     * because Consul does not allow dots in metadata keys.
      */
     String ID_KEY = "gossip-id";
 

@@ -37,17 +37,21 @@ public interface Bridge extends AutoCloseable {
     Map<Api, InetSocketAddress> addresses();
 
     /**
-     * Returns whether the bridge knows the services. Until then it answers with an error, so that
-     * clients keep their lists or ask another bridge.
+     * Returns whether the bridge has learned the cluster's services. Until then it answers with an
+     * error, so that clients keep their cached lists or ask another bridge.
      */
     boolean isReady();
 
-    /** Returns counters of requests and of refused input by name. The names do not change. */
+    /**
+     * Returns the counts of requests and of refused input, keyed by a stable name such as {@code
+     * http.denied}.
+     */
     SortedMap<String, Long> counters();
 
     /**
-     * Closes the ports. The node keeps the instances that clients have registered, so that they
-     * outlive it: close the node next. A second call does nothing.
+     * Closes the ports. Instances that clients have registered are not removed, so they stay in the
+     * cluster even after the node is closed, which the caller should do next. A second call does
+     * nothing.
      */
     @Override
     void close();

@@ -92,9 +92,10 @@ final class BridgeSecurity {
     }
 
     /**
-     * Warns of open ports, and begins to watch the files.
+     * Logs a warning for each port that requires no token, and starts watching the token and TLS
+     * files.
      *
-     * @param changed gets each change of the tokens
+     * @param changed called whenever the token file has changed
      */
     void start(Consumer<TokenChange> changed) {
         for (Api api : config.open()) {
@@ -119,8 +120,8 @@ final class BridgeSecurity {
     }
 
     /**
-     * Names the APIs that other machines can use without a token, or returns empty if there are
-     * none. DNS is left out, because it does not support tokens, so the problem could not be fixed.
+     * Returns a problem message that names the APIs which other machines can use without a token,
+     * or empty if there are none. DNS is never reported, because it does not support tokens.
      */
     Optional<String> openProblem() {
         List<String> open = new ArrayList<>();
@@ -141,12 +142,12 @@ final class BridgeSecurity {
                                 + ". Give it a token file.");
     }
 
-    /** Stops watching the files. */
+    /** Stops watching the token and TLS files. */
     void close() {
         fileReader.shutdown();
     }
 
-    AccessCheck gate(Api api) {
+    AccessCheck accessCheck(Api api) {
         return config.open().contains(api) ? AccessCheck.OPEN : closedPorts;
     }
 

@@ -62,7 +62,8 @@ public final class LinkNode implements AutoCloseable {
     private static final long CLOSE_SECONDS = 5;
 
     /**
-     * Maximum number of connections to the port. At the limit, the party with the most loses one.
+     * Maximum number of connections to the link port. At the limit, the oldest connection of the
+     * client with the most connections is closed.
      */
     private static final int MAX_CONNECTIONS = 2048;
 
@@ -191,7 +192,7 @@ public final class LinkNode implements AutoCloseable {
                 usual.unsentBytes(),
                 usual.requestTime(),
                 usual.answerTime(),
-                Duration.ofSeconds(75)); // longer than most load balancers keep a connection
+                Duration.ofSeconds(75)); // The idle timeout exceeds that of most load balancers.
     }
 
     private void eachTick(Runnable task) {
@@ -204,14 +205,15 @@ public final class LinkNode implements AutoCloseable {
         return Optional.ofNullable(address);
     }
 
-    /** Returns the counters of polls and of refused input by name. */
+    /** Returns the counts of polls and of refused input, keyed by counter name. */
     public SortedMap<String, Long> counters() {
         return context.counters().snapshot();
     }
 
     /**
-     * Closes the port, and announces that the links are disconnected. The node keeps the imports,
-     * so that they outlive it. A second call does nothing.
+     * Closes the port, and announces that the links are disconnected. Instances imported from other
+     * sites are not removed, so they stay in the cluster after this node stops. A second call does
+     * nothing.
      */
     @Override
     public void close() {

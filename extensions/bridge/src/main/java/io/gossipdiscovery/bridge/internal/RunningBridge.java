@@ -46,7 +46,10 @@ public final class RunningBridge implements Bridge {
     /** Maximum time that {@link #close} waits for the event loop. */
     private static final long CLOSE_SECONDS = 5;
 
-    /** The problems that a bridge announces. They end when it is closed. */
+    /**
+     * The kinds of problem that a bridge can report to the cluster. They are cleared when the
+     * bridge is closed.
+     */
     private static final List<ProblemKind> PROBLEMS =
             List.of(
                     ProblemKind.BRIDGE_SELF_PRESERVATION,
@@ -57,17 +60,19 @@ public final class RunningBridge implements Bridge {
     private final EventLoopGroup thread;
     private final BridgeContext context;
     private final BridgeSecurity security;
-    private final ReadinessTracker startup;
+    private final ReadinessTracker readiness;
     private final ConnectionQuotas connections =
             new ConnectionQuotas(ConnectionQuotas.Limits.standard());
     private final Map<Api, InetSocketAddress> addresses = new EnumMap<>(Api.class);
 
-    /** The watchers that the parts have added to the node. */
+    /**
+     * The listeners and background tasks of the APIs, which are closed together with the bridge.
+     */
     private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
 
     private final Supplier<Map<String, Long>> linkCounters;
 
-    /** Ends the registrations of a party whose token has been removed. */
+    /** Removes the Eureka registrations that a changed token file no longer permits. */
     private Consumer<TokenChange> revoke = change -> {};
 
     private RunningBridge(
@@ -76,7 +81,7 @@ public final class RunningBridge implements Bridge {
         security = new BridgeSecurity(config);
         thread = ServerPorts.newLoop("gossip-bridge");
         context = new BridgeContext(node, config, thread.next(), new BridgeCounters());
-        startup = new ReadinessTracker(context);
+        readiness = new ReadinessTracker(context);
     }
 
     public static Bridge start(GossipDiscovery node, BridgeConfig config) {
@@ -109,9 +114,9 @@ public final class RunningBridge implements Bridge {
     }
 
     private InetSocketAddress serveEureka(InetSocketAddress address) {
-        EurekaApi eureka = new EurekaApi(context, startup);
+        EurekaApi eureka = new EurekaApi(context, readiness);
         InetSocketAddress bound = serveHttp(Api.EUREKA, address, eureka);
-        subscriptions.add(eureka.start(security.gate(Api.EUREKA)));
+        subscriptions.add(eureka.start(security.accessCheck(Api.EUREKA)));
         revoke = change -> context.loop().execute(() -> eureka.revoke(change));
         return bound;
     }
@@ -148,7 +153,7 @@ public final class RunningBridge implements Bridge {
                         this::isReady,
                         linkCounters,
                         new PrometheusApi(context.node(), this::isReady, routes));
-        AccessCheck gate = security.gate(api);
+        AccessCheck accessCheck = security.accessCheck(api);
         return ServerPorts.listen(
                 api,
                 address,
@@ -156,7 +161,7 @@ public final class RunningBridge implements Bridge {
                 channel -> {
                     var connection =
                             new HttpConnection(
-                                    channel, handler, gate, connections, context.counters());
+                                    channel, handler, accessCheck, connections, context.counters());
                     security.tls().ifPresentOrElse(connection::start, connection::start);
                 });
     }
@@ -168,7 +173,7 @@ public final class RunningBridge implements Bridge {
 
     @Override
     public boolean isReady() {
-        return startup.isReady();
+        return readiness.isReady();
     }
 
     @Override

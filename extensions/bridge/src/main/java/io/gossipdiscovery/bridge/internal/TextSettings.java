@@ -41,15 +41,15 @@ public final class TextSettings {
         this.values = values;
     }
 
-    /** Returns whether any API has a port. */
+    /** Returns whether a port is configured for at least one API. */
     public boolean hasPort() {
         return Stream.of(Api.values()).anyMatch(api -> text(api.toString()).isPresent());
     }
 
     /**
-     * Converts the settings.
+     * Parses the settings into a {@link BridgeConfig}.
      *
-     * @throws BridgeSettingException if one is wrong
+     * @throws BridgeSettingException if a setting is invalid
      */
     public BridgeConfig toConfig() {
         BridgeConfig config = BridgeConfig.create();
@@ -91,7 +91,7 @@ public final class TextSettings {
         try {
             return new URI(text);
         } catch (URISyntaxException e) {
-            // Leaves out the exception, because it quotes the password.
+            // Do not attach the cause, because its message quotes the URL, including any password.
             throw new BridgeSettingException(
                     "{copy-from} is no URL. Write one such as http://eureka:8761/eureka, and percent-encode its password.");
         }

@@ -43,8 +43,9 @@ final class BridgeProperties {
     }
 
     /**
-     * Returns a setting that does not exist. Leaves out environment variables, as Spring Boot does:
-     * Kubernetes sets some for each of its services.
+     * Returns a configured bridge property whose name is unknown, if there is one. As in Spring
+     * Boot, environment variables are ignored, because Kubernetes generates variables for each of
+     * its services.
      */
     Optional<ConfigurationPropertyName> unknown() {
         return StreamSupport.stream(
@@ -67,7 +68,10 @@ final class BridgeProperties {
                 || LISTS.contains(known) && full.isParentOf(name) && name.isLastElementIndexed();
     }
 
-    /** Throws if a setting does not exist. A typo must not leave a port without TLS or tokens. */
+    /**
+     * Throws if an unknown bridge property is set, so that a typo cannot leave a port without TLS
+     * or tokens.
+     */
     void check() {
         Optional<ConfigurationPropertyName> unknown = unknown();
         if (unknown.isPresent()) {

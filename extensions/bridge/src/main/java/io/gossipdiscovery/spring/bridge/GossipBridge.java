@@ -49,7 +49,10 @@ final class GossipBridge implements SmartLifecycle, AutoCloseable {
         }
     }
 
-    /** Closes the ports. The instances of its clients stay in the cluster. */
+    /**
+     * Closes the bridge's ports. The instances that Eureka clients have registered stay in the
+     * cluster.
+     */
     @Override
     public synchronized void stop() {
         running().ifPresent(Bridge::close);
@@ -70,7 +73,7 @@ final class GossipBridge implements SmartLifecycle, AutoCloseable {
     /**
      * Returns false, so the bridge keeps running while Spring pauses the context, as the node does.
      */
-    // No @Override, because Spring Framework 6 has no pause.
+    // There is no @Override, because Spring Framework 6 lacks this method.
     public boolean isPauseable() {
         return false;
     }

@@ -46,7 +46,10 @@ final class GossipLinks implements SmartLifecycle, AutoCloseable {
         }
     }
 
-    /** Closes the port and ends the polls. The imports stay in the cluster. */
+    /**
+     * Closes the link port and stops polling. The instances imported from other sites stay in the
+     * cluster.
+     */
     @Override
     public synchronized void stop() {
         running().ifPresent(LinkNode::close);
@@ -67,7 +70,7 @@ final class GossipLinks implements SmartLifecycle, AutoCloseable {
     /**
      * Returns false, so the links keep running while Spring pauses the context, as the node does.
      */
-    // No @Override, because Spring Framework 6 has no pause.
+    // There is no @Override, because Spring Framework 6 lacks this method.
     public boolean isPauseable() {
         return false;
     }

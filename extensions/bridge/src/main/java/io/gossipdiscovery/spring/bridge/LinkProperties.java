@@ -40,7 +40,7 @@ final class LinkProperties {
         this.environment = environment;
     }
 
-    /** Returns the property for the name of a setting. */
+    /** Returns the full Spring property name for a short setting name such as {@code key-file}. */
     static String property(String setting) {
         return PREFIX + (SiteSettings.LINK_NAMES.contains(setting) ? "links[*]." : "") + setting;
     }
@@ -107,7 +107,8 @@ final class LinkProperties {
     }
 
     /**
-     * Throws if a setting does not exist. Leaves out environment variables, as Spring Boot does.
+     * Throws if an unknown property is set under {@code gossip.discovery.sites}. As in Spring Boot,
+     * environment variables are ignored.
      */
     private void check() {
         Optional<ConfigurationPropertyName> unknown = unknown();
@@ -154,7 +155,10 @@ final class LinkProperties {
         return name.getElement(LINKS.getNumberOfElements(), ConfigurationPropertyName.Form.UNIFORM);
     }
 
-    /** Returns the name of a setting in the same link as another name. */
+    /**
+     * Returns the property name {@code links[i].setting}, with the index {@code i} taken from
+     * {@code name}.
+     */
     private static ConfigurationPropertyName inLink(
             ConfigurationPropertyName name, String setting) {
         return ConfigurationPropertyName.of(LINKS + "[" + index(name) + "]." + setting);

@@ -5,7 +5,10 @@ import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/** Matches if a port of the bridge is set. Also if a setting has a typo, so that it is reported. */
+/**
+ * Matches if a bridge port is configured. It also matches if a bridge property is misspelled, so
+ * that the mistake is reported at startup.
+ */
 final class OnBridgeCondition extends SpringBootCondition {
     @Override
     public ConditionOutcome getMatchOutcome(

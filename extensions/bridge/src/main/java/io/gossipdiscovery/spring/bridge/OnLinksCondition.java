@@ -6,8 +6,8 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Matches if a setting of a link node is there. Also if a setting has a typo, so that it is
- * reported.
+ * Matches if a link to another site is configured. It also matches if a site property is
+ * misspelled, so that the mistake is reported at startup.
  */
 final class OnLinksCondition extends SpringBootCondition {
     @Override

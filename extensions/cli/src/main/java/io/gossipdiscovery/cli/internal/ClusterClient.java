@@ -25,7 +25,7 @@ import java.util.concurrent.Future;
 
 /** Queries the nodes of a cluster on behalf of the commands. */
 public final class ClusterClient {
-    /** The environment variable with the keys. */
+    /** The environment variable that contains the cluster's encryption keys. */
     public static final String KEY_VARIABLE = "GOSSIP_DISCOVERY_SECURITY_KEY";
 
     /** Maximum number of nodes that are asked at the same time. */
@@ -35,7 +35,10 @@ public final class ClusterClient {
     private final NodeClient reader;
     private final SeedSource seeds;
 
-    /** Nodes that answered or were named in an answer. The last one that answered is first. */
+    /**
+     * The nodes to try before the seeds: the node that answered last, followed by the live members
+     * that it listed.
+     */
     private final Set<Address> known = new LinkedHashSet<>();
 
     /**
@@ -59,7 +62,8 @@ public final class ClusterClient {
     }
 
     /**
-     * Returns the view of the first node that answers. Begins with the one that answered before.
+     * Fetches the member list from the first node that answers, starting with the node that
+     * answered last time.
      */
     public ClusterView view() throws NoAnswerException {
         Set<Address> candidates = new LinkedHashSet<>(known);
@@ -90,7 +94,7 @@ public final class ClusterClient {
                         null);
     }
 
-    /** Returns the view of the node that advertises this address. */
+    /** Fetches the member list from the node that advertises the given address. */
     public ClusterView view(Address node) throws NoAnswerException {
         return view(node, false);
     }

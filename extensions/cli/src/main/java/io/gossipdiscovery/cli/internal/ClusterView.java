@@ -35,14 +35,20 @@ public record ClusterView(Address node, List<Member> members) {
         return NodeReports.catalogOf(members);
     }
 
-    /** Returns the part of the list of problems that can be known without making calls. */
+    /**
+     * Returns the problems of the given kinds that can be derived from the member list. Problems
+     * that only show in an application's calls are not included.
+     */
     public List<Problem> problems(Predicate<ProblemKind> kinds) {
         return ProblemTracker.snapshot(catalog(), members).stream()
                 .filter(it -> kinds.test(it.kind()))
                 .toList();
     }
 
-    /** Returns what a caller would call if it had no filters and had seen no failures. */
+    /**
+     * Returns the instances of a service that an application would call if it had no filters and
+     * had seen no failures.
+     */
     public static Route route(Catalog catalog, String service) {
         return Router.create().route(catalog, service);
     }
@@ -106,7 +112,10 @@ public record ClusterView(Address node, List<Member> members) {
                                 .thenComparingLong(member -> member.id().generation()));
     }
 
-    /** Finds a held instance of this site by its id, name or address. */
+    /**
+     * Finds a local instance that a bridge or an agent announces on behalf of another process, by
+     * its id, name or address.
+     */
     public Optional<CatalogEntry> findHeld(String text) {
         Catalog catalog = catalog();
         return catalog.services().stream()
@@ -134,7 +143,10 @@ public record ClusterView(Address node, List<Member> members) {
                 .findFirst();
     }
 
-    /** Returns the status of each member, instance and site as text, to compare two views. */
+    /**
+     * Maps a label for each member, instance and site to its status as text, so that two snapshots
+     * can be compared.
+     */
     public SortedMap<String, String> facts() {
         SortedMap<String, String> facts = new TreeMap<>();
         for (Member member : members) {
@@ -158,8 +170,8 @@ public record ClusterView(Address node, List<Member> members) {
                                 .orElse("no calls leave this site"));
             }
             for (CatalogEntry entry : catalog.all(service)) {
-                // A disconnected site should appear as one change, rather than as one for each
-                // imported instance.
+                // For a remote instance, ignore the link's state. A disconnected site then appears
+                // as one change, rather than as one for each of its instances.
                 String status =
                         entry.site().isEmpty() ? status(entry) : text(entry.instance().status());
                 String version = entry.instance().version();
@@ -171,7 +183,7 @@ public record ClusterView(Address node, List<Member> members) {
         return facts;
     }
 
-    /** Returns what to say about a service that is down. */
+    /** Returns the output line for a service that is down, such as "orders: 0 up". */
     public static String downText(Catalog catalog, String service) {
         String here = catalog.remote(service).isEmpty() ? "" : " here";
         return service

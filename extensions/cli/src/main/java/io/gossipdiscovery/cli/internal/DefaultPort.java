@@ -26,7 +26,8 @@ public final class DefaultPort {
     }
 
     /**
-     * Converts a seed in the starter's syntax, or a host without a port, to the syntax of the core.
+     * Normalizes a seed from the command line: removes a {@code dns:} prefix, and adds the default
+     * port if none is given.
      */
     public static String seed(String given) {
         String text = given.strip();

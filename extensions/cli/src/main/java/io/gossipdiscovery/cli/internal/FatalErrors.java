@@ -1,9 +1,10 @@
 package io.gossipdiscovery.cli.internal;
 
 /**
- * Ends an agent after an error such as {@link OutOfMemoryError}, so that its supervisor restarts
- * it. A jar cannot set the JVM's option for that. Netty and the node log such errors instead of
- * throwing them, so the {@link Log} reports them here too.
+ * Exits the process after an error such as {@link OutOfMemoryError}, so that its supervisor
+ * restarts it. This replaces {@code -XX:+ExitOnOutOfMemoryError}, which a jar cannot set. Netty and
+ * the node log such errors instead of throwing them, so {@link Log} also passes logged errors to
+ * this class.
  */
 public final class FatalErrors {
 

@@ -20,8 +20,8 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /**
- * Writes the log to standard error, but nothing until a command turns it on. SLF4J's own simple
- * logger would put the core's key-value pairs before each sentence.
+ * An SLF4J provider that writes to standard error once a command has turned logging on. It replaces
+ * SLF4J's simple logger, which would clutter each message with structured key-value pairs.
  */
 public final class Log implements SLF4JServiceProvider {
     private static final String COMMANDS = "io.gossipdiscovery.cli.";
@@ -31,7 +31,10 @@ public final class Log implements SLF4JServiceProvider {
      */
     private static volatile @Nullable Level lowest;
 
-    /** Shows what the commands log, and from this level on what the libraries log. */
+    /**
+     * Turns logging on. The given minimum level applies to the node and the bridge, while the
+     * commands always log from INFO upwards.
+     */
     public static void show(Level level) {
         lowest = level;
     }

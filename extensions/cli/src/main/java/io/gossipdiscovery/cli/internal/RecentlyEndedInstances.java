@@ -29,18 +29,21 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The instances that ended in the last hour.
+ * The instances that stopped, crashed or were deregistered in the last hour.
  *
- * @param instances the latest first
+ * @param instances the instances, most recent first
  */
 public record RecentlyEndedInstances(List<EndedInstance> instances) {
     /**
-     * The number of long-running nodes to ask, since a node knows only about instances that ended
+     * The number of long-running nodes to ask, since a node knows only about instances that stopped
      * while it was running.
      */
     private static final int WITNESSES = 3;
 
-    /** Asks the node of the view, and the nodes that have run longest. */
+    /**
+     * Collects the recently stopped instances from the longest-running nodes and from the node that
+     * supplied {@code view}.
+     */
     public static RecentlyEndedInstances of(ClusterClient cluster, ClusterView view)
             throws InterruptedException {
         Set<Address> witnesses = new LinkedHashSet<>();
@@ -91,7 +94,10 @@ public record RecentlyEndedInstances(List<EndedInstance> instances) {
         return cause == Cause.DIED || cause == Cause.LEFT;
     }
 
-    /** Returns the names of the services that the view lists or that have ended. */
+    /**
+     * Returns the names of all current services, and of services whose instances have recently
+     * stopped.
+     */
     public SortedSet<String> services(ClusterView view) {
         SortedSet<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         Catalog catalog = view.catalog();
@@ -125,9 +131,10 @@ public record RecentlyEndedInstances(List<EndedInstance> instances) {
     }
 
     /**
-     * Removes the steps of other processes from the history of an address.
+     * Reduces the history of an address to the lines about the process that ran the given instance.
+     * Other processes may have used the address before or after it.
      *
-     * @param report has lines that begin with a time of the reporting node's clock
+     * @param report the history, whose lines begin with a timestamp from the reporting node's clock
      */
     public static MemberDetails only(EndedInstance ended, MemberDetails report) {
         // The nodes' clocks differ, so a restart in the history is matched to the start or the end
@@ -167,7 +174,10 @@ public record RecentlyEndedInstances(List<EndedInstance> instances) {
         return ended.cause() == Cause.DIED ? "dead" : ClusterView.text(ended.cause());
     }
 
-    /** Returns how and when it ended, such as "died at 2026-01-02T03:04:05Z (no reply)". */
+    /**
+     * Describes how and when an instance stopped, such as "died at 2026-01-02T03:04:05Z (no
+     * reply)".
+     */
     public static String how(EndedInstance ended) {
         String verb =
                 switch (ended.cause()) {

@@ -22,7 +22,7 @@ public final class Table {
         rows.add(Arrays.asList(cells));
     }
 
-    /** Returns an object for each row. */
+    /** Returns the rows for JSON output, each as a map from column name to cell. */
     public List<Map<String, Object>> data() {
         List<Map<String, Object>> data = new ArrayList<>();
         for (List<Object> row : rows) {

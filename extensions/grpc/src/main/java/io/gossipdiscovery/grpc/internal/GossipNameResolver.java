@@ -19,10 +19,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Gives a channel the addresses of a service, and again after each change.
+ * Resolves a service name to addresses for a gRPC channel, and updates them whenever the catalog
+ * changes.
  *
- * <p>Has no thread. Lookups run on the channel's offload executor, one at a time. Everything else
- * runs in the channel's synchronization context, which guards the fields.
+ * <p>Lookups run on the channel's offload executor, one at a time. Everything else runs in the
+ * channel's synchronization context, which guards the fields.
  */
 final class GossipNameResolver extends NameResolver {
     /** Time until a lookup that has failed in part or in whole is repeated. */
@@ -37,7 +38,10 @@ final class GossipNameResolver extends NameResolver {
     private final SynchronizationContext context;
     private final Executor executor;
 
-    /** Null before the start and after the shutdown. */
+    /**
+     * Receives the resolved addresses. It is null before the resolver starts and after it shuts
+     * down.
+     */
     private @Nullable Listener2 listener;
 
     private Subscription starts = () -> {};
@@ -57,11 +61,12 @@ final class GossipNameResolver extends NameResolver {
     }
 
     /**
-     * Returns the name that TLS checks. It is the one that the caller has asked for. If it were the
-     * instance's host, each member could answer for each service with its own certificate.
+     * Returns the name that the server's TLS certificate must have, which is the requested service
+     * name. If the instance's host were checked instead, any member could impersonate any service
+     * with its own certificate.
      *
-     * <p>The servers of {@code ledger--west} have the certificate of {@code ledger}. The site
-     * suffix is recognized by its syntax alone, because any member could manipulate the list of
+     * <p>A site suffix is removed, so {@code ledger--west} needs a certificate for {@code ledger}.
+     * The suffix is recognized by its syntax alone, because any member could manipulate the list of
      * known sites.
      */
     @Override

@@ -25,18 +25,21 @@ import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Lets a {@link Caller} choose the server for each call of a channel.
+ * The gRPC load balancing policy that lets a {@link Caller} choose the server for each call.
  *
- * <p>gRPC keeps the connections. Each server has a {@code round_robin} policy of its own, which
- * connects, reconnects and checks its health as it does without us. The caller gets the servers
- * that are ready, so it needs no ejections. Everything but a pick runs in the channel's
- * synchronization context, which guards the fields.
+ * <p>gRPC still manages the connections: each server has its own {@code round_robin} child policy,
+ * which connects, reconnects and checks health as usual. Only servers that are ready are passed to
+ * the {@link Caller}. Everything except picking runs in the channel's synchronization context,
+ * which guards the fields.
  */
 final class GossipPolicy extends LoadBalancer {
     private final Helper helper;
     private final Caller<Server> unaryCalls = newCaller();
 
-    /** Streams have a caller of their own, because their duration says nothing about a server. */
+    /**
+     * Balances streaming calls separately from unary calls, because the duration of a stream says
+     * nothing about a server's speed.
+     */
     private final Caller<Server> streams = newCaller();
 
     private Map<EquivalentAddressGroup, Server> servers = Map.of();
@@ -44,7 +47,7 @@ final class GossipPolicy extends LoadBalancer {
     private int needed = 1;
     private boolean isUpdating;
 
-    /** The node with which the callers are registered for problem reporting. */
+    /** The node whose diagnostics currently monitor this channel for failing calls, or null. */
     private @Nullable GossipDiscovery watchedBy;
 
     private List<Subscription> watches = List.of();
@@ -94,8 +97,8 @@ final class GossipPolicy extends LoadBalancer {
     }
 
     /**
-     * Registers the callers with the channel's node, so that it reports a problem if most calls
-     * fail. A channel with another resolver has no node.
+     * Registers this channel's call statistics with the node, which reports a problem if most calls
+     * fail. Does nothing if the channel does not resolve its target through gossip.
      */
     private void reportToNode() {
         InstanceSource source = helper.getNameResolverArgs().getArg(InstanceSource.KEY);
@@ -112,7 +115,10 @@ final class GossipPolicy extends LoadBalancer {
         }
     }
 
-    /** Makes the channel fail its calls with the error of a picker, and counts them. */
+    /**
+     * Makes new calls fail with the given picker's error, and records each as a call that found no
+     * instance.
+     */
     private void failCalls(SubchannelPicker failing) {
         helper.updateBalancingState(
                 ConnectivityState.TRANSIENT_FAILURE,
@@ -145,7 +151,7 @@ final class GossipPolicy extends LoadBalancer {
                 && ready.stream().anyMatch(it -> it.priority() == best.priority())) {
             helper.updateBalancingState(
                     ConnectivityState.READY,
-                    new CallerPicker(unaryCalls, streams, helper.getAuthority()));
+                    new GossipSubchannelPicker(unaryCalls, streams, helper.getAuthority()));
         } else {
             helper.updateBalancingState(
                     ConnectivityState.CONNECTING, new FixedResultPicker(PickResult.withNoResult()));

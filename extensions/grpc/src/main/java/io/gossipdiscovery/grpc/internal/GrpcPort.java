@@ -24,7 +24,10 @@ public final class GrpcPort {
         return port <= 65535 ? port : 0;
     }
 
-    /** Announces a gRPC server. A gRPC port that the instance already has stays. */
+    /**
+     * Returns a copy of the instance that announces a gRPC server at the given port. An existing
+     * gRPC port is not overwritten.
+     */
     public static Instance addTo(Instance instance, int port, boolean hasTls) {
         Map<String, String> metadata = new HashMap<>(instance.metadata());
         if (instance.port() == 0) {

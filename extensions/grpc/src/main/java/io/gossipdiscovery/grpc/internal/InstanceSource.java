@@ -15,8 +15,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The node and the router of a channel. Each channel gets them as an argument, because gRPC's
- * registry of resolvers is shared by all applications in a JVM. Thread-safe.
+ * Supplies a gRPC name resolver with the instances that a node knows. It is passed to each channel
+ * as a resolver argument, because gRPC's resolver registry is shared by all applications in a JVM.
+ * Thread-safe.
  */
 public final class InstanceSource {
     static final NameResolver.Args.Key<InstanceSource> KEY =
@@ -50,7 +51,10 @@ public final class InstanceSource {
         builder.setNameResolverArg(KEY, this);
     }
 
-    /** Tells the channels that another node is running now. */
+    /**
+     * Makes the channels resolve their targets again after the application's node has started or
+     * restarted.
+     */
     public void nodeStarted() {
         listeners.forEach(Runnable::run);
     }

@@ -21,11 +21,12 @@ import java.util.stream.Collectors;
 /**
  * The result of resolving a service for a gRPC channel.
  *
- * @param groups one for each instance that a policy without priorities should call
- * @param candidates the instances of all priorities, for our own policy
+ * @param groups the addresses of the preferred instances, for gRPC's standard policies
+ * @param candidates the instances of all priorities, for {@link GossipPolicy}
  * @param needed the number of instances below which standby instances receive part of the calls
- * @param problem why there are no groups; otherwise empty
- * @param isComplete false if a later lookup may find more, although the catalog stays the same
+ * @param problem why no instance was found, or an empty string
+ * @param isComplete false if the lookup should be retried even without a catalog change, for
+ *     example after a DNS failure
  */
 record ResolvedInstances(
         List<EquivalentAddressGroup> groups,
@@ -37,14 +38,14 @@ record ResolvedInstances(
     /** The attribute in which the resolver passes this record to our policy. */
     static final Attributes.Key<ResolvedInstances> KEY = Attributes.Key.create("gossip-discovery");
 
-    /** Maximum number of instances that a problem names. The others are left out. */
+    /** Maximum number of instances that are named in an error message. */
     private static final int MAX_NAMED = 5;
 
     static ResolvedInstances none(String problem, boolean isComplete) {
         return new ResolvedInstances(List.of(), List.of(), 1, problem, isComplete);
     }
 
-    /** Returns the result of a resolver that knows no priorities. */
+    /** Wraps the addresses from a resolver other than gossip, treating all of them as healthy. */
     static ResolvedInstances ofOtherResolver(List<EquivalentAddressGroup> groups) {
         return new ResolvedInstances(
                 groups,
@@ -54,7 +55,7 @@ record ResolvedInstances(
                 true);
     }
 
-    /** Blocks while it looks up host names. */
+    /** Resolves the instances of a route to socket addresses. Blocks during DNS lookups. */
     static ResolvedInstances of(Route route) {
         Set<CatalogEntry> listed = new HashSet<>(route.entries());
         List<EquivalentAddressGroup> groups = new ArrayList<>();

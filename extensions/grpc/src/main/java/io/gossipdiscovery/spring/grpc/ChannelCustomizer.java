@@ -11,7 +11,10 @@ import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
 
-/** Gives each channel the node of its application context, and the new one after a restart. */
+/**
+ * Connects each Spring gRPC channel to the application's gossip node, and to the new node after the
+ * context restarts.
+ */
 final class ChannelCustomizer<T extends ManagedChannelBuilder<T>>
         implements GrpcChannelBuilderCustomizer<T>, SmartLifecycle, Ordered {
     private static final String CHANNELS = "spring.grpc.client.channel.";
@@ -29,7 +32,8 @@ final class ChannelCustomizer<T extends ManagedChannelBuilder<T>>
     @Override
     public void customize(String target, T builder) {
         source.addTo(builder);
-        // Spring passes the name of a channel as the target, if the settings have one.
+        // For a channel that is configured in the properties, Spring passes its name, so look up
+        // the real target.
         String configured = environment.getProperty(CHANNELS + target + ".target");
         String channel = configured == null ? "default" : target;
         String policy = GossipPolicyProvider.policyFor(configured == null ? target : configured);

@@ -26,7 +26,7 @@ final class RegisteredGrpcServer implements RegisteredServer, Ordered {
     public Instance customize(Instance instance) {
         for (GrpcServerLifecycle server :
                 context.getBeansOfType(GrpcServerLifecycle.class).values()) {
-            // A server in the process or on a Unix domain socket has no port.
+            // Skip in-process servers and those on a Unix domain socket, which have no port.
             if (server.isRunning() && server.getPort() > 0) {
                 return GrpcPort.addTo(instance, server.getPort(), hasTls());
             }

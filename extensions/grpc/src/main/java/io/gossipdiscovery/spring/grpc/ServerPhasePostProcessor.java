@@ -10,8 +10,9 @@ import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
 import java.time.Duration;
 
 /**
- * Moves gRPC servers to {@link RegisteredServer#PHASE}. Spring gRPC gives them the highest phase,
- * and has no setting for it. They would stop while callers still use them.
+ * Moves gRPC servers to the lifecycle phase {@link RegisteredServer#PHASE}, so that they stop only
+ * after callers have moved to other instances. Spring gRPC would stop them first, and has no
+ * setting to change that.
  */
 final class ServerPhasePostProcessor implements BeanPostProcessor {
     private static final Logger log = LoggerFactory.getLogger(ServerPhasePostProcessor.class);

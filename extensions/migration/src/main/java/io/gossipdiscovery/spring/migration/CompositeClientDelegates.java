@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The members of one of Spring Cloud's composite clients, by their role.
+ * The delegates of one of Spring Cloud's composite discovery clients, grouped by role.
  *
- * @param before fixed lists from the settings that come before all registries
- * @param others the registries but gossip, of which the first one with instances counts
- * @param after the other fixed lists
- * @param <C> the blocking or the reactive client
+ * @param before the clients with statically configured instances that are ordered before all
+ *     registries
+ * @param others the clients of registries other than gossip. The first that returns instances is
+ *     used
+ * @param after the remaining clients with statically configured instances
+ * @param <C> the blocking or the reactive client type
  */
 record CompositeClientDelegates<C extends Ordered>(
         List<C> before, C gossip, List<C> others, List<C> after) {

@@ -6,9 +6,9 @@ import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryCl
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
 
 /**
- * Makes Spring Cloud's composite clients merge their members' lists, if one member belongs to
- * another registry. The composite beans themselves stay, because a gateway makes the ids of its
- * routes from their class names.
+ * Makes Spring Cloud's composite discovery clients merge the instances from gossip with those from
+ * another registry. The composite beans are modified rather than replaced, because Spring Cloud
+ * Gateway derives route ids from their class names.
  */
 final class CompositeClientPostProcessor implements BeanPostProcessor {
     private final ObjectProvider<GossipRegistryMerger> merger;

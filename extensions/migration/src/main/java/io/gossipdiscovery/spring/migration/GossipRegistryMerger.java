@@ -31,24 +31,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * What the discovery clients of an application with two registries share. Does nothing unless one
- * of them merges lists. Thread-safe.
+ * Holds the state that the merging discovery clients share while an application uses both gossip
+ * and another registry. It stays idle if there is no such client. Thread-safe.
  */
 final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, AutoCloseable {
     /**
-     * Maximum number of services in {@link #indexes}. At the limit, the least recently used one is
+     * Maximum number of services in {@link #matchers}. At the limit, the least recently used one is
      * dropped.
      */
     private static final int MAX_SERVICES = 4096;
 
-    /** The thread that follows the members ends after this time without a change. */
+    /** How long the thread that processes membership changes may be idle before it exits. */
     private static final long IDLE_SECONDS = 10;
 
-    private final Map<String, RouteIndex> indexes =
+    private final Map<String, InstanceMatcher> matchers =
             Collections.synchronizedMap(new LruMap<>(MAX_SERVICES));
     private final GossipNode node;
     private final Router listing;
-    private final InstanceLifetimes seen = new InstanceLifetimes();
+    private final InstanceLifetimes lifetimes = new InstanceLifetimes();
     private final ExecutorService thread =
             new ThreadPoolExecutor(
                     0,
@@ -106,7 +106,7 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
     MergedListCache newLists(boolean prefersGossip, Duration kept) {
         isUsed = true;
         watch();
-        return new MergedListCache(this, new InstanceListMerger(seen, prefersGossip), kept);
+        return new MergedListCache(this, new InstanceListMerger(lifetimes, prefersGossip), kept);
     }
 
     /**
@@ -120,14 +120,14 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
                 : service;
     }
 
-    RouteIndex awaitIndex(String service) {
+    InstanceMatcher awaitMatcher(String service) {
         Route route = listing.route(node.awaitCatalog(service), service);
-        RouteIndex last = indexes.get(service);
+        InstanceMatcher last = matchers.get(service);
         if (last != null && last.route == route) {
             return last;
         }
-        RouteIndex next = new RouteIndex(service, route);
-        indexes.put(service, next);
+        InstanceMatcher next = new InstanceMatcher(service, route);
+        matchers.put(service, next);
         return next;
     }
 
@@ -144,7 +144,7 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
             watcher =
                     running.watch(
                             running::members,
-                            members -> seen.update(members, startNanos, System.nanoTime()),
+                            members -> lifetimes.update(members, startNanos, System.nanoTime()),
                             thread);
         }
     }

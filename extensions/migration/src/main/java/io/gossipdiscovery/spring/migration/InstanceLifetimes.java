@@ -14,8 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Remembers when the instances with a {@link SharedInstanceId} have appeared in gossip, and when
- * they have ended. Another registry learns both only later. One thread writes, and any may read.
+ * Remembers when each instance with a {@link SharedInstanceId} appeared in gossip and when it
+ * disappeared. This shows where another registry, which learns of both later, is out of date. One
+ * thread writes, and any thread may read.
  */
 final class InstanceLifetimes {
     /**
@@ -36,7 +37,7 @@ final class InstanceLifetimes {
      */
     private static final long JOIN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Above this number of instances, those that have ended are forgotten early. */
+    /** Above this number of tracked instances, the stopped ones are forgotten immediately. */
     private static final int MAX_INSTANCES = 50_000;
 
     private record Key(String service, String id) {
@@ -46,17 +47,17 @@ final class InstanceLifetimes {
     }
 
     /**
-     * What is known about one instance. {@code nanos} is the time at which it ended or, if it is
-     * still running, at which it appeared.
+     * What is known about one instance. {@code nanos} is the time at which it disappeared from
+     * gossip or, if it is still running, at which it appeared.
      */
     private record Seen(boolean hasEnded, boolean wasThereBefore, long nanos) {}
 
     private final Map<Key, Seen> instances = new ConcurrentHashMap<>();
 
     /**
-     * Records which instances have appeared or ended, given the current members.
+     * Records which instances have appeared or disappeared, given the current members.
      *
-     * @param startNanos when this node began to look
+     * @param startNanos when this node began to watch the members
      */
     void update(List<Member> members, long startNanos, long nowNanos) {
         Set<Key> live = new HashSet<>();

@@ -26,18 +26,19 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Makes one list from a route of gossip and the list of another registry. Each instance is in it
- * once. An instance stays out if one of the two knows that it must get no calls:
+ * Merges the instances that gossip knows with those of another registry, without duplicates. An
+ * instance is excluded if either source indicates that it should get no calls:
  *
  * <ul>
- *   <li>gossip, if the route leaves it out, or if it has ended lately;
- *   <li>the other registry, if the instance registers there but is not listed. An operator, a
- *       health check or a tag may be the reason. A new instance may also just be missing from a
- *       cache, so it takes the place of one that has ended, and stands by for those that fail. An
- *       older one that was never listed gets calls only if there is no other.
+ *   <li>Gossip excludes an instance that its {@link Route} leaves out, or that has recently
+ *       stopped.
+ *   <li>The other registry excludes an instance that registers there but is not listed, for example
+ *       because of an operator, a health check or a tag. A new instance may merely be missing from
+ *       that registry's cache, so it can still replace a stopped or failing instance. An older
+ *       instance that was never listed gets calls only if there is no other.
  * </ul>
  *
- * <p>Instances of other sites only fill the places that both registries leave empty.
+ * <p>Instances of other sites are added only if both sources together have too few.
  *
  * <p>Thread-safe.
  */
@@ -60,61 +61,62 @@ final class InstanceListMerger {
         LEFT_OUT
     }
 
-    private final InstanceLifetimes seen;
+    private final InstanceLifetimes lifetimes;
     private final boolean prefersGossip;
 
     private final Map<String, Verdict> verdicts =
             Collections.synchronizedMap(new LruMap<>(MAX_IDS));
 
     /**
-     * Creates the merge for one reader of the other registry.
+     * Creates a merger for one discovery client or load balancer.
      *
-     * @param prefersGossip whether an instance that both know has gossip's address and metadata
+     * @param prefersGossip whether to use gossip's address and metadata for an instance that both
+     *     sources list
      */
-    InstanceListMerger(InstanceLifetimes seen, boolean prefersGossip) {
-        this.seen = seen;
+    InstanceListMerger(InstanceLifetimes lifetimes, boolean prefersGossip) {
+        this.lifetimes = lifetimes;
         this.prefersGossip = prefersGossip;
     }
 
     /**
-     * Returns the list for a discovery client, which knows no priorities.
+     * Returns the merged instances as a plain list without priorities, for a discovery client.
      *
-     * @param theirs null if the other registry has failed
+     * @param theirs the instances of the other registry, or null if its lookup has failed
      */
     List<ServiceInstance> of(
             String service,
-            RouteIndex index,
+            InstanceMatcher matcher,
             @Nullable List<ServiceInstance> theirs,
             long nowNanos) {
-        SingleMerge merge = merge(service, index, theirs, nowNanos);
-        merge.addRemote(index.instances);
+        SingleMerge merge = merge(service, matcher, theirs, nowNanos);
+        merge.addRemote(matcher.instances);
         if (merge.merged.isEmpty()) {
             return Stream.concat(merge.standby.stream(), merge.lastResort.stream()).toList();
         }
-        return merge.merged.equals(index.instances) ? index.instances : merge.merged;
+        return merge.merged.equals(matcher.instances) ? matcher.instances : merge.merged;
     }
 
     /** Returns the instances of all priorities, for the load balancer. */
     Candidates candidates(
             String service,
-            RouteIndex index,
+            InstanceMatcher matcher,
             @Nullable List<ServiceInstance> theirs,
             long nowNanos) {
-        return merge(service, index, theirs, nowNanos).candidates();
+        return merge(service, matcher, theirs, nowNanos).candidates();
     }
 
     private SingleMerge merge(
             String service,
-            RouteIndex index,
+            InstanceMatcher matcher,
             @Nullable List<ServiceInstance> theirs,
             long nowNanos) {
-        SingleMerge merge = new SingleMerge(service, index, nowNanos);
+        SingleMerge merge = new SingleMerge(service, matcher, nowNanos);
         if (theirs != null) {
-            // Skip instances of other sites. The other registry may be a bridge, which lists the
-            // same ones as the route.
+            // Skip instances of other sites. If the other registry is one of this library's
+            // bridges, they duplicate those that gossip already has.
             theirs.stream().filter(it -> !isRemote(it)).forEach(merge::addTheirs);
         }
-        merge.addOurs(index.instances, theirs);
+        merge.addOurs(matcher.instances, theirs);
         return merge;
     }
 
@@ -123,7 +125,7 @@ final class InstanceListMerger {
         return metadata != null && metadata.containsKey(GossipServiceInstance.SITE);
     }
 
-    /** The state of one call of {@link #of}. */
+    /** The working state while the two instance lists of one service are merged. */
     private final class SingleMerge {
         final List<ServiceInstance> merged = new ArrayList<>();
         final List<ServiceInstance> ended = new ArrayList<>();
@@ -134,28 +136,31 @@ final class InstanceListMerger {
         /** The older instances that the other registry has never listed, perhaps on purpose. */
         final List<ServiceInstance> lastResort = new ArrayList<>();
 
-        /** Gossip's entry for each instance that was added from its route. */
+        /** Maps each instance that was added from gossip to its catalog entry. */
         private final Map<ServiceInstance, CatalogEntry> entries = new IdentityHashMap<>();
 
         private final Map<CatalogEntry, ServiceInstance> inBoth = new HashMap<>();
         private final Set<CatalogEntry> inDoubt = new HashSet<>();
         private final String service;
-        private final RouteIndex index;
+        private final InstanceMatcher matcher;
         private final long nowNanos;
 
-        /** Number of listed instances that have ended or are about to, less their replacements. */
+        /**
+         * The number of stopped or draining instances that the other registry still lists. Each may
+         * be replaced by a new instance that only gossip knows so far.
+         */
         private int vacancies;
 
-        SingleMerge(String service, RouteIndex index, long nowNanos) {
+        SingleMerge(String service, InstanceMatcher matcher, long nowNanos) {
             this.service = service;
-            this.index = index;
+            this.matcher = matcher;
             this.nowNanos = nowNanos;
         }
 
         void addTheirs(ServiceInstance their) {
             String id = SharedInstanceId.of(their);
-            CatalogEntry match = index.of(their);
-            if (match == null && id != null && seen.wasListedLately(service, id, nowNanos)) {
+            CatalogEntry match = matcher.of(their);
+            if (match == null && id != null && lifetimes.wasListedLately(service, id, nowNanos)) {
                 ended.add(their);
                 vacancies++;
             } else if (match == null) {
@@ -173,11 +178,11 @@ final class InstanceListMerger {
             }
         }
 
-        /** Adds the route's instances of this site. */
+        /** Adds the instances that gossip lists in the local site. */
         void addOurs(List<ServiceInstance> ours, @Nullable List<ServiceInstance> theirs) {
             boolean hasOthers = !merged.isEmpty();
             for (int i = 0; i < ours.size(); i++) {
-                CatalogEntry entry = index.route.entries().get(i);
+                CatalogEntry entry = matcher.route.entries().get(i);
                 String id = SharedInstanceId.of(entry.instance());
                 ServiceInstance their = inBoth.get(entry);
                 if (entry.site().isPresent() || hasOthers && isStopping(entry)) {
@@ -197,7 +202,10 @@ final class InstanceListMerger {
             }
         }
 
-        /** Returns the description that callers get of an instance, whatever its priority. */
+        /**
+         * Chooses between gossip's and the other registry's {@link ServiceInstance} for the same
+         * process. They may differ in address and metadata.
+         */
         private ServiceInstance described(CatalogEntry entry, ServiceInstance ours) {
             ServiceInstance their = inBoth.get(entry);
             boolean useTheirs =
@@ -211,7 +219,7 @@ final class InstanceListMerger {
 
         Candidates candidates() {
             Map<CatalogEntry, Candidate<CatalogEntry>> inGossip = new LinkedHashMap<>();
-            index.route.candidates().forEach(it -> inGossip.put(it.instance(), it));
+            matcher.route.candidates().forEach(it -> inGossip.put(it.instance(), it));
             inGossip.keySet().removeAll(inDoubt);
             List<Candidate<ServiceInstance>> all = new ArrayList<>();
             merged.forEach(it -> all.add(candidate(it, Priority.HEALTHY, inGossip)));
@@ -231,22 +239,24 @@ final class InstanceListMerger {
                                             described(
                                                     entry,
                                                     GossipServiceInstance.of(
-                                                            index.name, entry.instance()))));
+                                                            matcher.name, entry.instance()))));
                         }
                     });
-            // After a rollback, a process without gossip may answer at the address of one that has
-            // ended.
+            // Keep the stopped instances that the other registry still lists as the very last
+            // resort. After a rollback, a version without gossip may be running at the same
+            // address.
             ended.forEach(
                     it ->
                             all.add(
                                     Candidate.of(it, Priority.LAST_RESORT)
                                             .withPriority(
                                                     Priority.LAST_RESORT, Integer.MAX_VALUE)));
-            return new Candidates(all, index.route.needed());
+            return new Candidates(all, matcher.route.needed());
         }
 
         /**
-         * Gives an instance the priority that the other registry allows, unless gossip's is lower.
+         * Creates a candidate with the priority {@code best}, or with gossip's priority for the
+         * instance if that is lower.
          */
         private Candidate<ServiceInstance> candidate(
                 ServiceInstance instance,
@@ -263,10 +273,10 @@ final class InstanceListMerger {
         }
 
         void addRemote(List<ServiceInstance> ours) {
-            int needed = index.route.failover().map(Failover::needed).orElse(1);
+            int needed = matcher.route.failover().map(Failover::needed).orElse(1);
             int places = merged.isEmpty() ? ours.size() : needed - merged.size();
             for (int i = 0; i < ours.size(); i++) {
-                if (index.route.entries().get(i).site().isPresent() && places-- > 0) {
+                if (matcher.route.entries().get(i).site().isPresent() && places-- > 0) {
                     merged.add(ours.get(i));
                 }
             }
@@ -275,9 +285,12 @@ final class InstanceListMerger {
             }
         }
 
-        /** Adds the first other site, because the other registry has taken out all local ones. */
+        /**
+         * Adds the instances of the first failover site. It is called if the merge has left no
+         * local instance.
+         */
         private void addStandby() {
-            Map<CatalogEntry, Route.Reason> remote = index.route.remoteLeftOut();
+            Map<CatalogEntry, Route.Reason> remote = matcher.route.remoteLeftOut();
             List<CatalogEntry> standby =
                     remote.keySet().stream()
                             .filter(it -> remote.get(it) == Route.Reason.STANDBY)
@@ -288,7 +301,10 @@ final class InstanceListMerger {
                     .forEach(merged::add);
         }
 
-        /** Decides whether an instance that registers in both, but is not listed, gets calls. */
+        /**
+         * Decides whether an instance gets calls if it registers with both registries, but the
+         * other registry does not list it.
+         */
         private boolean admit(String id, @Nullable List<ServiceInstance> theirs) {
             Verdict verdict = verdicts.get(id);
             if (verdict == Verdict.LISTED && theirs != null) {
@@ -301,7 +317,7 @@ final class InstanceListMerger {
             if (theirs == null || theirs.isEmpty()) {
                 return true;
             }
-            if (!seen.isNew(service, id, nowNanos)) {
+            if (!lifetimes.isNew(service, id, nowNanos)) {
                 verdicts.put(id, Verdict.LEFT_OUT);
                 return false;
             }
@@ -318,7 +334,7 @@ final class InstanceListMerger {
          * application runners have not finished.
          */
         private boolean isOnlyInDoubt(CatalogEntry entry, boolean isSameProcess) {
-            Route.Reason reason = index.route.leftOut().get(entry);
+            Route.Reason reason = matcher.route.leftOut().get(entry);
             return reason == Route.Reason.DEAD
                     || reason == Route.Reason.NOT_UP
                             && isSameProcess

@@ -6,7 +6,10 @@ import org.springframework.util.ClassUtils;
 
 import java.util.List;
 
-/** The registries whose settings this library knows. It works beside others too, but less well. */
+/**
+ * The registries whose settings this library knows. Other registries can be merged too, but their
+ * instances are matched only by address.
+ */
 enum KnownRegistry {
     EUREKA(
             "org.springframework.cloud.netflix.eureka.EurekaDiscoveryClient",
@@ -45,7 +48,7 @@ enum KnownRegistry {
         this.registrationSwitch = registrationSwitch;
     }
 
-    /** Returns whether its client is on the class path and not switched off. */
+    /** Returns whether this registry's client is on the class path and enabled. */
     boolean isUsed(Environment environment) {
         return ClassUtils.isPresent(clientClass, null)
                 && switches.stream().allMatch(name -> isOn(environment, name));

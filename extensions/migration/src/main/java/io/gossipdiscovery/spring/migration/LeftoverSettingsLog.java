@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Names the settings of other registries at the start, with their replacements. Logs no values,
- * because URLs and tokens may be secret.
+ * Logs at startup which settings of other registries are present, and which gossip settings replace
+ * them. It logs no values, because URLs and tokens may be secret.
  */
 final class LeftoverSettingsLog implements SmartInitializingSingleton {
     private static final String PREFIX = "gossip.discovery";
@@ -27,11 +27,11 @@ final class LeftoverSettingsLog implements SmartInitializingSingleton {
     private static final Logger log = LoggerFactory.getLogger(LeftoverSettingsLog.class);
 
     /**
-     * The settings of one registry.
+     * Maps the settings of one registry to gossip settings.
      *
-     * @param replacements lines of the form {@code OLD NEW}, both without prefix. The first line
-     *     that matches counts. After {@code .*}, the rest of the name stays. {@code ?} means that
-     *     no setting replaces it, although it decides who gets calls
+     * @param replacements lines of the form {@code OLD NEW}, both without prefix, of which the
+     *     first match is used. A trailing {@code .*} in NEW stands for the rest of the old name.
+     *     {@code ?} marks a setting that affects routing but has no equivalent
      */
     private record Table(
             KnownRegistry registry, String title, String prefix, String replacements) {}
@@ -140,7 +140,7 @@ final class LeftoverSettingsLog implements SmartInitializingSingleton {
             String replacement = replacement(table, name);
             if (last.equals(RegistryMerger.ID_KEY)
                     || last.equals("enabled") && replacement.isEmpty()) {
-                continue; // our own setting, or the one that switches the client off
+                continue; // Skip the generated id and the client's on/off switch.
             }
             if (replacement.isEmpty() || names.stream().anyMatch(it -> isBelow(replacement, it))) {
                 needless.add(name.toString());
@@ -191,7 +191,10 @@ final class LeftoverSettingsLog implements SmartInitializingSingleton {
         return "";
     }
 
-    /** Describes the value of a setting, if the old value cannot be copied. */
+    /**
+     * Returns a hint about the expected value of a gossip setting, if the old registry's value
+     * cannot simply be copied. Otherwise, returns an empty string.
+     */
     private static String hint(String replacement) {
         return switch (replacement) {
             case PREFIX + ".seeds" ->

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * a while. Does no I/O. Thread-safe.
  */
 final class MergedListCache {
-    /** After a failure, the other registry is not asked again for at most this time. */
+    /** The maximum delay before the other registry is queried again after a failure. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** While the other registry fails, its last answer is used for this time. */
@@ -31,10 +31,10 @@ final class MergedListCache {
     private static final Logger log = LoggerFactory.getLogger(GossipRegistryMerger.class);
 
     /**
-     * An answer of the other registry.
+     * A cached response of the other registry.
      *
-     * @param instances null if it has failed
-     * @param listedNanos when it has last listed an instance
+     * @param instances the listed instances, or null if the lookup has failed
+     * @param listedNanos when the registry last returned at least one instance
      */
     private record Answer(
             @Nullable List<ServiceInstance> instances, long listedNanos, long askAgainNanos) {
@@ -43,9 +43,9 @@ final class MergedListCache {
         }
     }
 
-    /** The latest candidates, and what they were made from. */
+    /** The result of the latest merge, together with its inputs so that changes can be detected. */
     private record Merged(
-            RouteIndex index,
+            InstanceMatcher matcher,
             @Nullable List<ServiceInstance> theirs,
             long nanos,
             Candidates candidates) {}
@@ -82,7 +82,10 @@ final class MergedListCache {
         return answer == null || System.nanoTime() - answer.askAgainNanos >= 0;
     }
 
-    /** Returns the kept list of the other registry, or null if it has failed or none is kept. */
+    /**
+     * Returns the cached instances of the other registry, or null if its lookup has failed or
+     * nothing is cached.
+     */
     @Nullable List<ServiceInstance> kept(String service) {
         Answer answer = kept.get(service);
         return answer == null ? null : answer.instances;
@@ -130,29 +133,32 @@ final class MergedListCache {
         }
     }
 
-    /** Returns the candidates for the load balancer. They are merged again only now and then. */
+    /**
+     * Returns the merged instances for the load balancer. The result is reused for up to a second,
+     * unless either source changes.
+     */
     Candidates candidates(String service, @Nullable List<ServiceInstance> theirs) {
-        RouteIndex index = merger.awaitIndex(service);
+        InstanceMatcher matcher = merger.awaitMatcher(service);
         long now = System.nanoTime();
         Merged last = merged;
         if (last == null
-                || last.index != index
+                || last.matcher != matcher
                 || last.theirs != theirs
                 || now - last.nanos >= RETRY_NANOS) {
             last =
                     new Merged(
-                            index,
+                            matcher,
                             theirs,
                             now,
                             merge.candidates(
-                                    merger.nameInOtherRegistry(service), index, theirs, now));
+                                    merger.nameInOtherRegistry(service), matcher, theirs, now));
             merged = last;
         }
         return last.candidates;
     }
 
     List<ServiceInstance> list(String service, @Nullable List<ServiceInstance> theirs) {
-        RouteIndex index = merger.awaitIndex(service);
-        return merge.of(merger.nameInOtherRegistry(service), index, theirs, System.nanoTime());
+        InstanceMatcher matcher = merger.awaitMatcher(service);
+        return merge.of(merger.nameInOtherRegistry(service), matcher, theirs, System.nanoTime());
     }
 }

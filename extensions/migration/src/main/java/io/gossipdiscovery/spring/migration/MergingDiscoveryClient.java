@@ -35,7 +35,10 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
         this.lists = merger.newLists(clients.prefersGossip(), Duration.ZERO);
     }
 
-    /** If the composite has gossip and another registry, makes a merging client its only member. */
+    /**
+     * Replaces the delegates of a composite client with one merging client, if they include both
+     * gossip and another registry.
+     */
     static void install(CompositeDiscoveryClient composite, Supplier<GossipRegistryMerger> merger) {
         List<DiscoveryClient> all = composite.getDiscoveryClients();
         CompositeClientDelegates.of(all, GossipDiscoveryClient.class, SimpleDiscoveryClient.class)
@@ -48,7 +51,8 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
     }
 
     /**
-     * Returns the source of one load balancer, which keeps the other registry's answer for a time.
+     * Returns a supplier of merged instances for one service's load balancer. It caches the other
+     * registry's response for {@code cacheTime}.
      */
     Supplier<Candidates> source(String service, Duration cacheTime) {
         MergedListCache cache = merger.newLists(clients.prefersGossip(), cacheTime);
@@ -63,7 +67,8 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
 
     @Override
     public List<ServiceInstance> getInstances(String service) {
-        // The caller may sort the list, as with other registries.
+        // Return a mutable copy, because callers may sort the list, as they can with other
+        // registries.
         return new ArrayList<>(
                 find(
                         service,
@@ -73,7 +78,10 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
                         List::isEmpty));
     }
 
-    /** Returns the first result that is not empty, in the order of Spring Cloud's composite. */
+    /**
+     * Tries the statically configured instances and the merged registries in Spring Cloud's client
+     * order, and returns the first non-empty result.
+     */
     private <T> T find(
             String service,
             MergedListCache cache,

@@ -38,7 +38,10 @@ final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryCli
         this.lists = merger.newLists(clients.prefersGossip(), Duration.ZERO);
     }
 
-    /** If the composite has gossip and another registry, makes a merging client its only member. */
+    /**
+     * Replaces the delegates of a composite client with one merging client, if they include both
+     * gossip and another registry.
+     */
     static void install(
             ReactiveCompositeDiscoveryClient composite, Supplier<GossipRegistryMerger> merger) {
         List<ReactiveDiscoveryClient> all = composite.getDiscoveryClients();
@@ -55,7 +58,8 @@ final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryCli
     }
 
     /**
-     * Returns the source of one load balancer, which keeps the other registry's answer for a time.
+     * Returns a publisher of merged instances for one service's load balancer. It caches the other
+     * registry's response for {@code cacheTime}.
      */
     Mono<Candidates> source(String service, Duration cacheTime) {
         MergedListCache cache = merger.newLists(clients.prefersGossip(), cacheTime);
@@ -81,14 +85,18 @@ final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryCli
                 .flatMapIterable(found -> found);
     }
 
-    /** Returns the first result that is not empty, in the order of Spring Cloud's composite. */
+    /**
+     * Tries the statically configured instances and the merged registries in Spring Cloud's client
+     * order, and returns the first non-empty result.
+     */
     private <T> Mono<T> find(
             String service,
             MergedListCache cache,
             Function<List<ServiceInstance>, T> ofFixed,
             Function<@Nullable List<ServiceInstance>, T> merge,
             Predicate<T> isEmpty) {
-        // Gossip's own client waits for a starting node without blocking, so the merge need not.
+        // Query the reactive gossip client first. It waits for a starting node without blocking, so
+        // the merge afterwards does not block either.
         Mono<T> known =
                 clients.gossip()
                         .getInstances(service)

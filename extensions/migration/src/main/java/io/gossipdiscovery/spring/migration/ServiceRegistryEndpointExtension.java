@@ -46,8 +46,8 @@ abstract class ServiceRegistryEndpointExtension {
     }
 
     /**
-     * Overrides the status in gossip. UP cancels the override, because Consul has no separate value
-     * for that and readiness must apply again.
+     * Overrides the instance's status in gossip. UP cancels the override instead, so that readiness
+     * decides again, because Consul has no separate value for cancelling.
      */
     private void setInGossip(String status) {
         Registration ofEndpoint = beans.getBeanProvider(Registration.class).getIfUnique();

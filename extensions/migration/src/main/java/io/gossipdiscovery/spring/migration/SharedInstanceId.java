@@ -28,7 +28,7 @@ final class SharedInstanceId implements RegistrationCustomizer {
     /** The name of the property source that holds the id. */
     private static final String SOURCE = "gossipId";
 
-    /** Null unless the application registers in another registry too. */
+    /** The shared id, or null unless the application also registers with another registry. */
     private final @Nullable String id;
 
     SharedInstanceId(ConfigurableEnvironment environment) {
@@ -78,7 +78,8 @@ final class SharedInstanceId implements RegistrationCustomizer {
         @Override
         public void onApplicationEvent(ApplicationPreparedEvent event) {
             ConfigurableEnvironment environment = event.getApplicationContext().getEnvironment();
-            // Spring Cloud would copy the id of its bootstrap context into the application.
+            // Skip Spring Cloud's bootstrap context, whose id would be copied into the application,
+            // and applications with discovery turned off.
             if (environment.getPropertySources().contains("bootstrap")
                     || !KnownRegistry.isOn(environment, "gossip.discovery.enabled")
                     || !KnownRegistry.isOn(environment, "spring.cloud.discovery.enabled")) {

@@ -251,14 +251,16 @@ class InstanceListMergerTest {
     }
 
     private List<String> priorities(ServiceInstance... theirs) {
-        RouteIndex index = new RouteIndex("stock", Router.create().route(catalog(), "stock"));
+        InstanceMatcher index =
+                new InstanceMatcher("stock", Router.create().route(catalog(), "stock"));
         return merge.candidates("STOCK", index, List.of(theirs), nowNanos).all().stream()
                 .map(it -> it.instance().getHost() + " " + it.priority())
                 .toList();
     }
 
     private List<String> hosts(ServiceInstance... theirs) {
-        RouteIndex index = new RouteIndex("stock", Router.create().route(catalog(), "stock"));
+        InstanceMatcher index =
+                new InstanceMatcher("stock", Router.create().route(catalog(), "stock"));
         return merge.of("STOCK", index, theirs == null ? null : List.of(theirs), nowNanos).stream()
                 .map(ServiceInstance::getHost)
                 .toList();

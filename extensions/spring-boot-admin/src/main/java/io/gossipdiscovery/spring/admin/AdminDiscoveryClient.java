@@ -33,13 +33,12 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What Spring Boot Admin sees: the answers of the application's discovery client, and also the
- * unhealthy and the crashed instances. Admin then checks their health itself, and notifies.
- * Starting and stopping instances are left out, because their health would cause a notification in
- * each rollout.
+ * The discovery client for Spring Boot Admin. It adds unhealthy and crashed instances to the
+ * results of the application's client, so that Admin can report them. Starting and stopping
+ * instances are omitted, because they would cause notifications in every rollout.
  *
- * <p>Admin first asks for the services, then for the instances of each. All answers of such a round
- * use the instances of one moment. Thread-safe.
+ * <p>Admin first asks for the services and then for the instances of each. {@link #getServices}
+ * takes a snapshot of the additional instances, which the following lookups use. Thread-safe.
  */
 final class AdminDiscoveryClient implements DiscoveryClient, AutoCloseable {
     /**
@@ -100,7 +99,7 @@ final class AdminDiscoveryClient implements DiscoveryClient, AutoCloseable {
         all.removeIf(
                 it ->
                         metadata(it, GossipServiceInstance.SITE)
-                                != null); // their own site watches them
+                                != null); // Other sites monitor their own instances.
         all.removeIf(
                 it ->
                         it instanceof GossipServiceInstance ours
@@ -108,7 +107,7 @@ final class AdminDiscoveryClient implements DiscoveryClient, AutoCloseable {
         Set<String> addresses = new HashSet<>();
         all.forEach(it -> addresses.add(address(it)));
         Set<String> ids =
-                new HashSet<>(); // another registry may know an instance by another address
+                new HashSet<>(); // Match by id too, because the registries' addresses may differ.
         all.stream()
                 .filter(it -> !(it instanceof GossipServiceInstance))
                 .map(it -> metadata(it, RegistryMerger.ID_KEY))

@@ -9,11 +9,11 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.util.ClassUtils;
 
 /**
- * Gives Spring Boot Admin's discovery listener an {@link AdminDiscoveryClient} as its argument of
- * the type {@link DiscoveryClient}. That client is an inner bean, so no other bean can get it.
+ * Injects an {@link AdminDiscoveryClient} into Spring Boot Admin's discovery listener, in place of
+ * the primary {@link DiscoveryClient}. It is an inner bean, so no other bean can receive it.
  *
- * <p>Admin still creates and configures the listener. So this works with each version of Admin, and
- * with a listener bean of the application.
+ * <p>Only the bean definition is changed, so this works with any version of Admin, and with a
+ * listener bean that the application defines.
  */
 final class AdminListenerPostProcessor implements BeanFactoryPostProcessor {
     /** The class that copies the instances of a discovery client into Admin. */

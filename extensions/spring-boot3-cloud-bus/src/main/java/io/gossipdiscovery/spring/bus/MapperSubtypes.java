@@ -15,7 +15,7 @@ final class MapperSubtypes {
     private MapperSubtypes() {}
 
     static List<Class<?>> find(BeanFactory beans) {
-        // An application may have several mappers, or none.
+        // Fall back to a default mapper if the application has several mappers, or none.
         DeserializationConfig config =
                 beans.getBeanProvider(ObjectMapper.class)
                         .getIfUnique(ObjectMapper::new)

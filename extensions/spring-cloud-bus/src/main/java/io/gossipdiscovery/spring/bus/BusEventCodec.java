@@ -26,14 +26,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Writes and reads events as JSON, without the application's Jackson settings. Drops received
- * events that Spring Cloud Bus must not get, and logs the first one of each kind. Thread-safe.
+ * Converts bus events to and from JSON, independently of the application's Jackson settings. It
+ * drops received events that are invalid or not allowed, and logs each reason once. Thread-safe.
  *
- * <p>Spring Cloud Bus trusts each event, because a broker has a login. Here, every member can send
- * events. So an event sets properties or stops the application only if the application allows it.
+ * <p>Spring Cloud Bus trusts every event, because a message broker requires a login. With gossip,
+ * any member can send events, so events that set properties or stop the application must be enabled
+ * explicitly.
  */
 final class BusEventCodec {
-    /** Types of events, and the property of Spring Cloud Bus that allows each. */
+    /**
+     * Maps each dangerous event type to the Spring Cloud Bus property that must be true for it to
+     * be accepted.
+     */
     private static final Map<Class<?>, String> SWITCHES =
             Map.of(
                     EnvironmentChangeRemoteApplicationEvent.class, "spring.cloud.bus.env.enabled",
@@ -81,7 +85,7 @@ final class BusEventCodec {
         }
     }
 
-    /** Returns the event, or null if it is dropped. */
+    /** Decodes a received event. Returns null if it is invalid or its type is not allowed. */
     @Nullable RemoteApplicationEvent read(byte[] payload) {
         if (!isWellFormed(payload)) {
             return drop("is not valid");
@@ -98,7 +102,8 @@ final class BusEventCodec {
         for (Map.Entry<Class<?>, String> entry : forbidden.entrySet()) {
             if (entry.getKey().isInstance(event)) {
                 if (self.isFromSelf(event) || !self.isForSelf(event)) {
-                    return null; // would have no effect here anyway
+                    // No warning is needed: this application would ignore the event anyway.
+                    return null;
                 }
                 return drop(
                         "is of the type "

@@ -36,7 +36,7 @@ final class EventMixins {
                     return name;
                 }
             } catch (ClassNotFoundException | LinkageError e) {
-                // only the sender has the class
+                // This application lacks the class, so report the event as unknown.
             }
             return UnknownRemoteApplicationEvent.class.getName();
         }

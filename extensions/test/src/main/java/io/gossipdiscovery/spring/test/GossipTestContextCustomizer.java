@@ -55,7 +55,10 @@ record GossipTestContextCustomizer(ClusterSpec spec) implements ContextCustomize
         registry.registerBeanDefinition(type.getName(), definition);
     }
 
-    /** Returns settings that replace those of the application: its address, key and seeds. */
+    /**
+     * Returns the settings that override the application's address, key and seeds, so that it joins
+     * the test cluster.
+     */
     private Map<String, Object> requiredSettings() {
         Map<String, Object> settings = TestIsolation.onLoopback();
         settings.put(PREFIX + "enabled", true);

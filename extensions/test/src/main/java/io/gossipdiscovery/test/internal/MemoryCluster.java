@@ -201,7 +201,8 @@ public final class MemoryCluster implements GossipTestCluster {
     }
 
     /**
-     * Makes a node probe the nodes behind the partition now, so that it notices their loss sooner.
+     * Makes a node probe the nodes on the other side of the partition immediately, so that it
+     * detects the partition sooner.
      */
     private void probeOtherSide(GossipDiscovery node) {
         running()
@@ -256,7 +257,7 @@ public final class MemoryCluster implements GossipTestCluster {
         for (String service : catalog.services()) {
             for (CatalogEntry listing : catalog.all(service)) {
                 if (listing.isHeld()) {
-                    continue; // no node has registered it, for example an import
+                    continue; // Skip instances that come from a bridge or another site.
                 }
                 String suspicion = listing.status() == MemberStatus.ALIVE ? "" : " (suspect)";
                 seen.put(

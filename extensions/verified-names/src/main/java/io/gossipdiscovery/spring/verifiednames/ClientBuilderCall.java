@@ -14,19 +14,22 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * One call of {@code build} on Spring Boot's {@code ClientHttpRequestFactoryBuilder} or {@code
- * ClientHttpConnectorBuilder}. It can be repeated for each service, so these clients get the
- * application's timeouts and customizers.
+ * Records a call of {@code build} on Spring Boot's {@code ClientHttpRequestFactoryBuilder} or
+ * {@code ClientHttpConnectorBuilder}. The call is replayed to create an HTTP client for each
+ * service, with the application's timeouts and customizers.
  *
- * <p>Uses reflection, because the builders and their settings are other types in each Spring Boot.
+ * <p>It uses reflection, because the builder and settings types differ between Spring Boot
+ * versions.
  */
 record ClientBuilderCall(Object builder, Method build, @Nullable Object[] settings) {
     private static final String PACKAGE = "org.springframework.boot.http.client.";
 
     /**
-     * If the bean has the interface, returns a proxy that lets {@code wrap} replace what it builds.
+     * If the bean is a builder of the given type, returns a proxy that passes each result of {@code
+     * build} through {@code wrap}. Other beans are returned unchanged.
      *
-     * @param type name of the interface, below Spring Boot's package for HTTP clients
+     * @param type the name of the builder interface, relative to Spring Boot's package for HTTP
+     *     clients
      */
     static Object intercept(
             Object bean, String type, BiFunction<Object, ClientBuilderCall, ?> wrap) {
@@ -64,7 +67,10 @@ record ClientBuilderCall(Object builder, Method build, @Nullable Object[] settin
         }
     }
 
-    /** Builds the client for one service. Our customizer is the last, so no other undoes it. */
+    /**
+     * Builds the HTTP client for one service. The TLS customizer is added last, so that no other
+     * customizer can override it.
+     */
     Object buildWith(ServiceTls tls) {
         requireSupportedLibrary();
         Consumer<HttpClient.Builder> forJdk = tls::applyTo;

@@ -111,7 +111,8 @@ public final class GossipVerifiedNamesAutoConfiguration {
     }
 
     /**
-     * Any of the properties is enough. If a required one is missing, the start fails and names it.
+     * Matches if any {@code gossip.discovery.security.verify} property is set. An incomplete
+     * configuration therefore fails at startup instead of being ignored.
      */
     static final class IsSet implements Condition {
         @Override

@@ -49,7 +49,10 @@ record MaskedHost(String service, String host) {
         return encode(service.toLowerCase(Locale.ROOT)) + "." + encode(host) + SUFFIX;
     }
 
-    /** Returns the URL with TLS and the real host. Keeps all escapes. */
+    /**
+     * Returns the URL with the scheme {@code https} and the real host. Percent-encoding is
+     * preserved.
+     */
     URI unmask(URI url) {
         String address = host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
         String port = url.getPort() < 0 ? "" : ":" + url.getPort();

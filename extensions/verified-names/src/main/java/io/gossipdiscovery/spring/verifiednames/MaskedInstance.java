@@ -7,7 +7,10 @@ import org.springframework.cloud.client.ServiceInstance;
 import java.net.URI;
 import java.util.Map;
 
-/** An instance as clients get it from the load balancer: with TLS, and a {@link MaskedHost}. */
+/**
+ * Wraps an instance that the load balancer has chosen, forcing HTTPS and replacing its host with a
+ * {@link MaskedHost}.
+ */
 final class MaskedInstance implements ServiceInstance {
     private final ServiceInstance real;
     private final String host;
@@ -22,7 +25,8 @@ final class MaskedInstance implements ServiceInstance {
         if (instance instanceof MaskedInstance masked) {
             return masked.real;
         }
-        MaskedHost host = MaskedHost.parse(instance.getHost()); // a gateway has wrapped it
+        // A gateway may wrap a MaskedInstance.
+        MaskedHost host = MaskedHost.parse(instance.getHost());
         return host == null
                 ? instance
                 : new DefaultServiceInstance(

@@ -25,9 +25,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Makes the load balancer of each verified service answer with a {@link MaskedInstance}. Wraps the
- * factory, because every client asks it by the name of the service, also for a load balancer of the
- * application.
+ * Makes the load balancer of each verified service return a {@link MaskedInstance}. It proxies the
+ * {@link LoadBalancerClientFactory}, because all HTTP clients get their load balancers there,
+ * including custom ones.
  */
 final class MaskingLoadBalancers
         implements BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton {
@@ -40,7 +40,10 @@ final class MaskingLoadBalancers
         this.certificates = SingletonSupplier.of(() -> beans.getBean(ServiceCertificates.class));
     }
 
-    /** Comes first, because another post-processor may need the factory. */
+    /**
+     * Returns the highest precedence, so that this post-processor is active before another one
+     * causes the load balancer factory to be created.
+     */
     @Override
     public int getOrder() {
         return HIGHEST_PRECEDENCE;

@@ -21,8 +21,9 @@ final class ReactorTls {
     private ReactorTls() {}
 
     /**
-     * Returns a copy of the client for one service. Reactor Netty keeps a pool for each address and
-     * TLS context. A redirect could leave TLS, so the copy follows none.
+     * Returns a copy of the client with the TLS settings of one service. It shares no connections
+     * with other services, because Reactor Netty pools them by TLS context. Redirects are disabled,
+     * because they could lead to plain HTTP.
      */
     static HttpClient apply(ServiceTls tls, HttpClient client) {
         Consumer<SslContextBuilder> settings =

@@ -34,9 +34,10 @@ final class ServiceCertificates implements CallSecurity, SmartInitializingSingle
     private final Supplier<SslBundles> bundles;
 
     /**
-     * Checks the settings.
+     * Validates the settings.
      *
-     * @param bundles asked late, because the source of a bundle may need an HTTP client itself
+     * @param bundles supplies the SSL bundles lazily, because loading a bundle may itself need an
+     *     HTTP client
      */
     ServiceCertificates(VerifyProperties settings, Supplier<SslBundles> bundles) {
         this.bundleName = settings.bundle();
@@ -54,8 +55,9 @@ final class ServiceCertificates implements CallSecurity, SmartInitializingSingle
     }
 
     /**
-     * Returns the error for a client that cannot check names. Its message has the fix, because a
-     * call may throw it too.
+     * Creates the exception for an HTTP client that cannot verify service names. The fix is part of
+     * the message, because the exception may also be thrown after startup, when no failure analyzer
+     * runs.
      */
     static InvalidGossipPropertyException refusal(String reason, String fix) {
         return new InvalidGossipPropertyException(
@@ -89,7 +91,10 @@ final class ServiceCertificates implements CallSecurity, SmartInitializingSingle
                 .anyMatch(it -> it.equalsIgnoreCase(service) || it.equalsIgnoreCase(withoutSite));
     }
 
-    /** Returns a new context that accepts only the service. It shares no TLS session. */
+    /**
+     * Returns a new TLS context that accepts only certificates for the given service, and shares no
+     * sessions with other contexts.
+     */
     @Override
     public SSLContext newSslContext(String service) {
         return tls(bundle(), service).newContext();

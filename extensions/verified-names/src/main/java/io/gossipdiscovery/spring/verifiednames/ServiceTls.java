@@ -20,8 +20,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * TLS for calls to one service. Accepts a server if the bundle trusts its chain, and if its
- * certificate has one of the names. The server's host does not matter, and wildcards do not match.
+ * The trust manager for calls to one service. It accepts a server if the SSL bundle trusts the
+ * certificate chain, and the certificate contains an expected service name. The host name is not
+ * checked, and wildcards do not match.
  */
 final class ServiceTls extends X509ExtendedTrustManager {
     // Types of subject alternative names (RFC 5280, section 4.2.1.6).
@@ -57,7 +58,10 @@ final class ServiceTls extends X509ExtendedTrustManager {
         }
     }
 
-    /** Sets TLS in the JDK's client. A redirect could leave TLS, so the client follows none. */
+    /**
+     * Applies these TLS settings to the JDK's HTTP client. Redirects are disabled, because they
+     * could lead to plain HTTP.
+     */
     HttpClient.Builder applyTo(HttpClient.Builder client) {
         SslOptions options = bundle.getOptions();
         return client.sslContext(newContext())

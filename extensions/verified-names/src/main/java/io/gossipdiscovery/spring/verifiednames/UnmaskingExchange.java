@@ -18,8 +18,8 @@ import java.net.URI;
 import java.util.Objects;
 
 /**
- * Follows the load balancer of a {@code WebClient}, and puts the real URL into its responses and
- * exceptions. The request keeps the {@link MaskedHost}.
+ * Runs after the load balancer filter of a {@code WebClient}, and replaces the {@link MaskedHost}
+ * with the real host in responses and exceptions. The outgoing request is not changed.
  */
 record UnmaskingExchange(ExchangeFunction next) implements ExchangeFunction {
 
@@ -64,7 +64,8 @@ record UnmaskingExchange(ExchangeFunction next) implements ExchangeFunction {
                         return url;
                     }
                 };
-        // The body that mutate() copies would add the masked URL to the stack traces of its errors.
+        // Use the raw body, because the copy made by mutate() would show the masked URL in the
+        // stack traces of its errors.
         ClientHttpResponse raw = response.body((message, context) -> message);
         return response.mutate().request(request).body(copied -> raw.getBody()).build();
     }

@@ -4,7 +4,10 @@ import java.net.UnknownHostException;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Replaces the exception of a client that has tried to resolve a {@link MaskedHost}. */
+/**
+ * Thrown if an HTTP client that is not set up to verify service names makes a load-balanced call.
+ * It replaces the client's confusing error about an unresolvable {@link MaskedHost}.
+ */
 final class UnpreparedClientException extends UnknownHostException {
     private static final long serialVersionUID = 1;
     private static final int MAX_CAUSES = 8;

@@ -30,7 +30,8 @@ final class UnpreparedClientLog implements LoadBalancerLifecycle<Object, Object,
     @Override
     public void onStartRequest(
             Request<Object> request, @Nullable Response<ServiceInstance> chosen) {
-        // A gateway accepts the WebSocket first, and then closes it without reporting a failure.
+        // Log WebSocket requests at their start, because a gateway closes a failed WebSocket
+        // without reporting the failure.
         ServiceInstance called = chosen == null ? null : chosen.getServer();
         MaskedHost host = called == null ? null : MaskedHost.parse(called.getHost());
         if (host != null && isWebSocket(request) && logged.add("WebSocket " + host.service())) {
@@ -72,7 +73,8 @@ final class UnpreparedClientLog implements LoadBalancerLifecycle<Object, Object,
     }
 
     private static boolean isUnresolved(MaskedHost host, Throwable failure) {
-        // The JDK's client does not say which name it could not resolve.
+        // The JDK's client does not say which name it could not resolve. If the real host is an IP
+        // address, it must have been the masked name.
         if (NestedExceptionUtils.getMostSpecificCause(failure)
                 instanceof UnresolvedAddressException) {
             return host.host().matches(IP_ADDRESS);

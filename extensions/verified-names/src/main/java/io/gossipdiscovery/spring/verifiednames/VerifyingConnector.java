@@ -26,7 +26,8 @@ import java.util.function.Function;
  * load-balanced requests.
  *
  * @param ordinary sends the requests that are not load-balanced
- * @param source where the clients come from; null if they have no settings
+ * @param source the builder call that creates the connector for each service, or null if defaults
+ *     are used
  */
 record VerifyingConnector(
         ClientHttpConnector ordinary,
@@ -52,7 +53,10 @@ record VerifyingConnector(
                                         .connect(method, host.unmask(url), writer));
     }
 
-    /** Gives the connector to the clients that Spring Boot builds, and to load-balanced beans. */
+    /**
+     * Installs a {@link VerifyingConnector} in the clients that Spring Boot builds, and in
+     * {@code @LoadBalanced} beans.
+     */
     record Installer(ConfigurableListableBeanFactory beans) implements BeanPostProcessor {
         @Override
         public Object postProcessBeforeInitialization(Object bean, String name) {

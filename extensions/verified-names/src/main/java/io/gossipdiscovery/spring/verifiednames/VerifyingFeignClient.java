@@ -102,8 +102,9 @@ record VerifyingFeignClient(Client ordinary, Function<String, Client> byService)
         }
 
         /**
-         * If the load balancer finds no instance, Feign's retrying client uses the name of the
-         * service as a host name. That request would not be verified, so the choice has to fail.
+         * Returns a proxy of the load balancer that throws if it finds no instance. Feign's
+         * retrying client would otherwise use the service name as a host name, and send an
+         * unverified request.
          */
         private static Object failingWithoutInstance(
                 Object balancer, ServiceCertificates certificates) {
@@ -132,7 +133,7 @@ record VerifyingFeignClient(Client ordinary, Function<String, Client> byService)
          * Creates the client for one service. It keeps a single socket factory, because the JDK
          * reuses connections only among calls with the same factory.
          */
-        @SuppressWarnings("deprecation") // the Feign of Spring Boot 3 lacks its successor
+        @SuppressWarnings("deprecation") // Spring Boot 3's Feign lacks the replacement.
         private static Client newClient(ServiceTls tls) {
             return new Client.Default(tls.newContext().getSocketFactory(), null);
         }

@@ -27,7 +27,8 @@ import java.util.stream.Stream;
  * requests of {@code RestTemplate}, {@code RestClient} and the WebMVC gateway.
  *
  * @param ordinary sends the requests that are not load-balanced
- * @param source where the clients come from; null if they have no settings
+ * @param source the builder call that creates the factory for each service, or null if defaults are
+ *     used
  */
 record VerifyingRequestFactory(
         ClientHttpRequestFactory ordinary,
@@ -43,7 +44,10 @@ record VerifyingRequestFactory(
                 : byService.apply(host.service()).createRequest(host.unmask(url), method);
     }
 
-    /** Gives the factory to the clients that Spring Boot builds, and to load-balanced beans. */
+    /**
+     * Installs a {@link VerifyingRequestFactory} in the clients that Spring Boot builds, and in
+     * {@code @LoadBalanced} beans.
+     */
     @SuppressWarnings("removal")
     record Installer(ConfigurableListableBeanFactory beans) implements BeanPostProcessor {
         @Override
@@ -110,7 +114,10 @@ record VerifyingRequestFactory(
             return new JdkClientHttpRequestFactory(tls.applyTo(HttpClient.newBuilder()).build());
         }
 
-        /** Returns whether this is the factory of {@code new RestTemplate()}. */
+        /**
+         * Returns whether a request factory is the unmodified default of {@code new
+         * RestTemplate()}.
+         */
         private static boolean hasNoSettings(Object factory) {
             DirectFieldAccessor its = new DirectFieldAccessor(factory);
             DirectFieldAccessor fresh =

@@ -57,7 +57,10 @@ record VerifyingRoutingFilter(Function<String, NettyRoutingFilter> byService)
         }
     }
 
-    /** Wraps the gateway's filter, and refuses routes that do not use it. */
+    /**
+     * Proxies the gateway's routing filter, and rejects load-balanced WebSocket routes because they
+     * would bypass it.
+     */
     record Installer(ListableBeanFactory beans) implements BeanPostProcessor {
         @Override
         @SuppressWarnings("unchecked")

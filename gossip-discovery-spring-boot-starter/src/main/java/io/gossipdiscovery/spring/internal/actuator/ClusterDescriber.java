@@ -61,7 +61,8 @@ import java.util.stream.Stream;
 /** Describes the members, instances and sites that a node knows at one moment. */
 final class ClusterDescriber {
     /**
-     * Maximum number of ended instances in the description of a service. Older ones are left out.
+     * Maximum number of recently stopped instances that are reported for a service. Older ones are
+     * omitted.
      */
     private static final int MAX_ENDED = 10;
 
@@ -80,7 +81,7 @@ final class ClusterDescriber {
     private final List<CatalogEntry> held = new ArrayList<>();
     private final Map<Key, Figures> figures = new LinkedHashMap<>();
 
-    /** The instances that ended in the last hour, by service, latest first. */
+    /** The instances that stopped in the last hour, keyed by service name, most recent first. */
     private final Map<String, List<EndedInstance>> ended =
             new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
@@ -95,8 +96,8 @@ final class ClusterDescriber {
         this.registry = registry;
         this.routing = routing;
         members = running.members();
-        // Read the ended instances after the members. A node records an ended instance before it
-        // updates its members, so no service is missed.
+        // Read the stopped instances after the members. The node records a stopped instance before
+        // it updates its members, so this order misses no service.
         for (EndedInstance it : NodeAccess.inspect(running).endedInstances()) {
             ended.computeIfAbsent(it.instance().service(), name -> new ArrayList<>()).add(0, it);
         }
@@ -143,8 +144,8 @@ final class ClusterDescriber {
                             caller.flatMap(it -> it.ejection(target, nowNanos)).orElse(null);
                     answers.put(Key.of(entry), new Answer(reason, ejection));
                     CallStatistics seen = statistics.get(target);
-                    if (seen != null
-                            && shown.add(target)) { // a route may list an ingress several times
+                    if (seen != null && shown.add(target)) {
+                        // Report each address once; an ingress may repeat.
                         figures.put(Key.of(entry), new Figures(entry, seen));
                     }
                 };
@@ -153,7 +154,10 @@ final class ClusterDescriber {
         route.remoteLeftOut().forEach(add);
     }
 
-    /** Returns a hash of what changes with calls and with time, such as reasons and ejections. */
+    /**
+     * Returns a hash of the state that can change without a catalog change, such as ejections and
+     * outliers. It lets the endpoint detect whether a client's last response is still current.
+     */
     int version() {
         int hash = ended.values().stream().mapToInt(List::size).sum();
         for (Tries it : tries.values()) {
@@ -190,7 +194,10 @@ final class ClusterDescriber {
         return SitesDescriptor.of(catalog, members, routes);
     }
 
-    /** Describes the failed calls to the first of a member's instances that has any. */
+    /**
+     * Describes this application's failed connections to a member's first ejected instance, or
+     * returns null if none is ejected.
+     */
     @Nullable CallDescriptor calls(Member member) {
         return member.instances().stream()
                 .flatMap(it -> Stream.ofNullable(answers.get(new Key(member.id(), it.key()))))
@@ -250,7 +257,9 @@ final class ClusterDescriber {
                             .toList()
                             .forEach(instances::add);
                 });
-        // A service with a site suffix may have gained instances since it was last called.
+        // Add empty entries for services that were called but have no instance, and for those that
+        // fail over. The catalog is checked again, because a name with a site suffix may have
+        // gained instances since the call.
         Stream.concat(
                         tries.keySet().stream().filter(it -> catalog.all(it).isEmpty()),
                         catalog.services().stream()
@@ -259,7 +268,9 @@ final class ClusterDescriber {
         return services;
     }
 
-    /** Describes those of the {@link #services} that are missing in the cluster. */
+    /**
+     * Describes the services that have no running instance, or whose calls go to another registry.
+     */
     List<ServiceDescriptor> absent(Map<String, List<InstanceDescriptor>> services) {
         return services.keySet().stream()
                 .map(name -> describe(name, services, List.of()))
@@ -271,7 +282,7 @@ final class ClusterDescriber {
                 .toList();
     }
 
-    /** Describes the service with this name, in any case. */
+    /** Describes the service with the given name, ignoring case. */
     Optional<ServiceDescriptor> service(String name) {
         Map<String, List<InstanceDescriptor>> services = services();
         List<CatalogEntry> all = catalog.all(name);
@@ -356,11 +367,11 @@ final class ClusterDescriber {
     }
 
     private static boolean runs(InstanceDescriptor instance) {
-        return instance.state() != CallStatus.DEAD;
+        return instance.state() != InstanceDisplayState.DEAD;
     }
 
     private InstanceDescriptor describe(Member member, Instance instance, Status status) {
-        CallStatus state = CallStatus.of(member, instance, status.evidence());
+        InstanceDisplayState state = InstanceDisplayState.of(member, instance, status.evidence());
         Instant since = state.isOfNode() ? status.since() : status.instances().get(instance.key());
         return describe(instance.service(), member.id(), instance, state, since, null);
     }
@@ -370,15 +381,24 @@ final class ClusterDescriber {
                 members.stream().filter(it -> it.id().equals(held.node())).findAny();
         String name = member.map(Member::name).orElse(held.node().address().toString());
         HolderDescriptor holder = new HolderDescriptor(name, held.isOrphan());
-        return describe(askedName, held.node(), held.instance(), CallStatus.of(held), null, holder);
+        return describe(
+                askedName,
+                held.node(),
+                held.instance(),
+                InstanceDisplayState.of(held),
+                null,
+                holder);
     }
 
-    /** Adds what the calls of this application have shown to the state that gossip knows. */
+    /**
+     * Describes an instance, combining its state in gossip with the outcome of this application's
+     * calls to it.
+     */
     private InstanceDescriptor describe(
             String askedName,
             NodeId node,
             Instance instance,
-            CallStatus known,
+            InstanceDisplayState known,
             @Nullable Instant knownSince,
             @Nullable HolderDescriptor holder) {
         Answer answer = answers.get(new Key(node, instance.key()));
@@ -386,11 +406,11 @@ final class ClusterDescriber {
                 answer == null || answer.ejection == null ? null : ejection(answer.ejection);
         Figures called = figures.get(new Key(node, instance.key()));
         Outlier outlier = called == null ? null : called.seen.outlier().orElse(null);
-        CallStatus state = known.with(ejected != null, outlier != null);
+        InstanceDisplayState state = known.with(ejected != null, outlier != null);
         Instant since = knownSince;
-        if (state == CallStatus.EJECTED && ejected != null) {
+        if (state == InstanceDisplayState.EJECTED && ejected != null) {
             since = ejected.since();
-        } else if (state == CallStatus.OUTLIER && outlier != null) {
+        } else if (state == InstanceDisplayState.OUTLIER && outlier != null) {
             since = instant(outlier.sinceNanos());
         }
         return new InstanceDescriptor(

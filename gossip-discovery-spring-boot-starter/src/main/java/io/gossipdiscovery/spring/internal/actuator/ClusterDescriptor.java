@@ -137,7 +137,7 @@ public record ClusterDescriptor(
             String version,
             Map<String, String> metadata,
             String node,
-            CallStatus state,
+            InstanceDisplayState state,
             @Nullable Instant since,
             boolean callable,
             @Nullable Reason reason,
@@ -155,7 +155,7 @@ public record ClusterDescriptor(
                     instance.version(),
                     instance.metadata(),
                     dead.node().address().toString(),
-                    CallStatus.DEAD,
+                    InstanceDisplayState.DEAD,
                     dead.at(),
                     false,
                     null,
@@ -187,24 +187,27 @@ public record ClusterDescriptor(
     }
 
     /**
-     * A node that holds an instance for another process.
+     * A node that announces an instance on behalf of another process, such as a bridge for a Eureka
+     * client.
      *
      * @param name the name of the member, or its address
-     * @param gone whether it has died, left or restarted, and no other node has taken over
+     * @param gone whether the node has died, left or restarted, and no other node has taken over
+     *     the instance
      */
     public record HolderDescriptor(String name, boolean gone) {}
 
     /**
-     * The latest calls of this application to one instance.
+     * Statistics about this application's recent calls to one instance.
      *
-     * @param id of the instance
-     * @param share its part of the calls to its service in about the last 10 s of calls, 0 to 1
-     * @param millis average duration of its latest successful calls; null if there was none
-     * @param running number of calls that have started and have not ended
-     * @param ended number of latest calls that {@code failed} is about, at most 20
-     * @param failed how many of these have failed. A status such as 404 is no failure
-     * @param state whether it answers worse than the other instances, beyond chance
-     * @param why the evidence for that in words; null if the state is NORMAL
+     * @param id the id of the instance
+     * @param share the instance's fraction of the service's calls in about the last 10 s of
+     *     traffic, from 0 to 1
+     * @param millis the average duration of recent successful calls, or null if there were none
+     * @param running the number of calls in progress
+     * @param ended the number of recently completed calls in the sample, at most 20
+     * @param failed how many calls in the sample failed. A status such as 404 is not a failure
+     * @param state whether the instance performs significantly worse than the others
+     * @param why a human-readable reason for the state, or null if it is NORMAL
      */
     public record FiguresDescriptor(
             String service,
@@ -236,7 +239,7 @@ public record ClusterDescriptor(
         }
     }
 
-    /** How the answers of an instance compare with those of its siblings. */
+    /** How an instance's responses compare with those of the other instances of its service. */
     public enum FiguresState {
         NORMAL,
         FAILING,
@@ -244,9 +247,9 @@ public record ClusterDescriptor(
     }
 
     /**
-     * The time since which this application cannot connect to an instance.
+     * Describes since when, and why, this application has been unable to connect to an instance.
      *
-     * @param failures number of connections that have failed since then, including checks
+     * @param failures the number of failed connections since then, including background checks
      */
     public record EjectionDescriptor(Instant since, int failures, String reason) {}
 

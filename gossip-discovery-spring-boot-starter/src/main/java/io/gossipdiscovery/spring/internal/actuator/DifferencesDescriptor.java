@@ -80,12 +80,12 @@ public record DifferencesDescriptor(
      * @param revision counter that grows with each change of its metadata, or null if unknown
      */
     public record StateDescriptor(
-            CallStatus state, @Nullable String version, @Nullable Long revision) {
+            InstanceDisplayState state, @Nullable String version, @Nullable Long revision) {
         static StateDescriptor of(Member member) {
             return new StateDescriptor(
                     member.firstInstance()
-                            .map(first -> CallStatus.of(member, first, null))
-                            .orElse(CallStatus.UP),
+                            .map(first -> InstanceDisplayState.of(member, first, null))
+                            .orElse(InstanceDisplayState.UP),
                     member.firstInstance().map(it -> it.version()).orElse(null),
                     member.metadata().map(NodeMetadata::version).orElse(null));
         }

@@ -89,9 +89,10 @@ public record ExplanationDescriptor(
     }
 
     /**
-     * Explains an instance that has ended.
+     * Explains what happened to an instance that has stopped.
      *
-     * @param atAddress the explanation for the address of its node, which may have other processes
+     * @param atAddress the history of its node's address, which may also cover earlier and later
+     *     processes
      */
     static ExplanationDescriptor of(EndedInstance ended, Explanation atAddress) {
         List<StepDescriptor> steps = new ArrayList<>();

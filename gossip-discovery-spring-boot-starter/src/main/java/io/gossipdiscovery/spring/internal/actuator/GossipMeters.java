@@ -76,7 +76,10 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         sites.forEach(it -> it.update(called));
     }
 
-    /** Registers the gauges of a called service. Returns the one of its callable instances. */
+    /**
+     * Registers the gauges for a service that this application calls, and returns the gauge that
+     * counts its callable instances.
+     */
     public Gauge bindCalledService(
             MeterRegistry registry, ServiceCaller caller, DiscoveryClient client) {
         String service = caller.service();

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Withholds calls from this application while a probe of one of its health groups would fail. By
- * default, that is the group which the platform's readiness probe reads.
+ * Stops other applications from calling this one while an actuator health group is unhealthy. By
+ * default, it checks the {@code readiness} group.
  */
 public final class HealthGroupCheck extends StatusCheck {
 
@@ -36,7 +36,10 @@ public final class HealthGroupCheck extends StatusCheck {
      */
     private static final String READINESS_STATE = "readinessState";
 
-    /** The lowest HTTP status that a probe takes for a failure. */
+    /**
+     * The lowest HTTP status that a readiness probe, such as that of Kubernetes, treats as a
+     * failure.
+     */
     private static final int FIRST_FAILING_CODE = 400;
 
     private final ObjectProvider<HealthEndpoint> endpoint;
@@ -98,7 +101,8 @@ public final class HealthGroupCheck extends StatusCheck {
     }
 
     /**
-     * Applies the group's own order and HTTP mapping, so that custom statuses count as in a probe.
+     * Converts health statuses to an instance status. It uses the health group's own aggregation
+     * and HTTP mapping, so that custom statuses have the same effect as on a readiness probe.
      */
     private InstanceStatus asProbed(Set<Status> statuses) {
         HealthEndpointGroup group = Objects.requireNonNull(groups.getObject().get(name));

@@ -25,7 +25,7 @@ final class JavaScriptBundler {
             Pattern.compile("(?m)^export ((?:const|function|async function) (\\w+))");
     private static final Pattern ANY_IMPORT_OR_EXPORT = Pattern.compile("(?m)^(im|ex)port\\b.*");
 
-    /** A JSDoc comment on lines of its own. A browser does not need it. */
+    /** Matches a JSDoc comment on lines of its own, which is stripped from the bundle. */
     private static final Pattern JSDOC =
             Pattern.compile("(?m)^ */\\*\\*[^*]*+(?:\\*(?!/)[^*]*+)*+\\*/\\R");
 
@@ -45,9 +45,9 @@ final class JavaScriptBundler {
      * @throws IllegalStateException if a module breaks the rules above
      */
     static String link(String main, UnaryOperator<String> files) {
-        JavaScriptBundler linker = new JavaScriptBundler(files);
-        linker.add(main);
-        return linker.script.toString();
+        JavaScriptBundler bundler = new JavaScriptBundler(files);
+        bundler.add(main);
+        return bundler.script.toString();
     }
 
     private void add(String module) {

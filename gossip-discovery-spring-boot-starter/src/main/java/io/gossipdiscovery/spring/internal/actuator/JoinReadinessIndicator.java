@@ -12,8 +12,8 @@ import org.springframework.boot.health.application.ReadinessStateHealthIndicator
 import org.springframework.boot.health.contributor.Health;
 
 /**
- * Spring Boot's readiness indicator, which also fails until the node has joined, and says why. The
- * application may publish its own readiness earlier, for example after a warm-up.
+ * Extends Spring Boot's readiness indicator to report OUT_OF_SERVICE, with a reason, until the node
+ * has joined the cluster. This applies even if the application declares itself ready earlier.
  */
 public final class JoinReadinessIndicator extends ReadinessStateHealthIndicator
         implements SmartInitializingSingleton {
@@ -39,7 +39,7 @@ public final class JoinReadinessIndicator extends ReadinessStateHealthIndicator
         join.reasonToWait().ifPresent(it -> builder.withDetail("reason", it));
     }
 
-    /** Stops the start if the readiness probe would not read this indicator. */
+    /** Fails the startup if the {@code readiness} health group does not include this indicator. */
     @Override
     public void afterSingletonsInstantiated() {
         groups.ifAvailable(

@@ -73,7 +73,7 @@ public final class KeySanitizer implements SanitizingFunction {
         try {
             addKeys(Files.readString(Path.of(file)));
         } catch (IOException | InvalidPathException e) {
-            // the node reports this
+            // Ignore an unreadable key file, because the node already reports it.
         }
     }
 

@@ -14,17 +14,17 @@ import java.util.List;
 
 /**
  * Response of {@code /actuator/gossip/{service}}: whether this application can call a service, and
- * why not.
+ * if not, why.
  *
- * @param since when the last instance ended, if the service has no running one; otherwise null
- * @param failingSince since when the calls of this application find no instance, or null
+ * @param since when the last instance stopped, or null if an instance is running
+ * @param failingSince since when this application's calls have found no instance, or null
  * @param instances the running instances, and the dead ones that were not restarted
- * @param calls what this application has seen of them, and why some get fewer calls
- * @param ended the latest instances that ended in the last hour, latest first
- * @param similar for a service that is UNKNOWN, known services with a similar name
- * @param failover which calls leave this site; null if none do
- * @param remote the instances of other sites to which the service can fail over; null if there are
- *     none, and in the list of absent services
+ * @param calls statistics about this application's calls to each instance
+ * @param ended the instances that stopped in the last hour, most recent first
+ * @param similar known services with a similar name, if this service is UNKNOWN
+ * @param failover the share of calls that go to other sites, or null if none do
+ * @param remote the instances of other sites to which the service can fail over. It is null if
+ *     there are none, and always within {@link ClusterDescriptor#absent}
  */
 public record ServiceDescriptor(
         String name,
@@ -47,21 +47,30 @@ public record ServiceDescriptor(
         FAILED_OVER,
         /** Calls go only to instances that do not reply to probes, or whose site is not linked. */
         NO_REPLY,
-        /** Instances run, but none of them gets calls. Each has its reason. */
+        /**
+         * Instances are running, but none of them gets calls. The reason is reported for each
+         * instance.
+         */
         NOT_CALLABLE,
-        /** All instances have ended. */
+        /** All instances of the service have stopped or crashed. */
         NO_INSTANCE,
-        /** No instance in the cluster gets calls, but the latest call found one elsewhere. */
+        /**
+         * No instance known to gossip gets calls, but the latest call found an instance in another
+         * registry.
+         */
         OTHER_REGISTRY,
-        /** This application has tried to call it, and knows no instance of the last hour. */
+        /**
+         * This application has tried to call the service, but has seen no instance of it in the
+         * last hour.
+         */
         UNKNOWN
     }
 
     /**
-     * How an instance ended.
+     * Describes when and why an instance stopped.
      *
-     * @param name what people read as the name of the instance
-     * @param node gossip address of its node. Another process may have it now
+     * @param name the display name of the instance
+     * @param node the gossip address of its node, which another process may be using now
      * @param started when the process of that node started
      * @param evidence why the node was declared dead, or null
      */

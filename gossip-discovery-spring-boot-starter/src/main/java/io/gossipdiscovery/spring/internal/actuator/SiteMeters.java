@@ -20,7 +20,7 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/** The gauges of other sites in one registry. They come and go with the sites. Thread-safe. */
+/** Registers and removes Micrometer gauges as other sites appear and disappear. Thread-safe. */
 public final class SiteMeters {
     private final GossipNode node;
     private final MeterRegistry registry;

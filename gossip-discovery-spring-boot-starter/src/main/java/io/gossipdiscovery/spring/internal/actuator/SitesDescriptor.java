@@ -23,12 +23,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The other sites in the response of {@code /actuator/gossip}. It only counts the imports, because
- * there may be thousands.
+ * Describes the other sites in the response of {@code /actuator/gossip}. Their instances are
+ * counted rather than listed, because there may be thousands.
  *
- * @param home the name of this site
- * @param others in the order of failover
- * @param failovers by service, for those whose calls leave this site now
+ * @param home the name of the local site
+ * @param others the other sites, in failover order
+ * @param failovers the services whose calls currently go to other sites, keyed by service name
  */
 public record SitesDescriptor(
         String home,
@@ -37,9 +37,10 @@ public record SitesDescriptor(
         Map<String, FailoverDescriptor> failovers) {
 
     /**
-     * Returns null if this site has no link node.
+     * Describes the sites in a catalog, or returns null if this cluster has no link to another
+     * site.
      *
-     * @param routes gives the route of this application for the name of a service
+     * @param routes returns this application's route for a service name
      */
     public static @Nullable SitesDescriptor of(
             Catalog catalog, List<Member> members, Function<String, Route> routes) {
@@ -63,11 +64,12 @@ public record SitesDescriptor(
     }
 
     /**
-     * Another site.
+     * Describes a remote site and the connection to it.
      *
-     * @param since when the state began, by the clock of a link node; null if none replies
-     * @param roundTripMillis null unless the site is linked
-     * @param links the link nodes of this site that are set up for it
+     * @param since when the connection entered its current state, by the clock of a link node, or
+     *     null if no link node replies
+     * @param roundTripMillis the round-trip time, or null unless the site is linked
+     * @param links the local nodes that are configured to connect to the site
      * @param problems human-readable descriptions of what is wrong
      */
     public record SiteDescriptor(
@@ -101,10 +103,10 @@ public record SitesDescriptor(
     }
 
     /**
-     * A link node.
+     * A local node that connects to a remote site.
      *
      * @param name the name of the member, or its address
-     * @param state what it says about its link; null if it does not reply
+     * @param state the connection state that the node reports, or null if the node does not reply
      */
     public record LinkDescriptor(String name, SiteLink.@Nullable State state) {
         static LinkDescriptor of(Site.Link link, Map<NodeId, String> names) {
@@ -115,11 +117,12 @@ public record SitesDescriptor(
     }
 
     /**
-     * The imports of one service. An ingress counts as the instances behind it.
+     * Summarizes the instances of one service that are imported from another site. An ingress
+     * counts as the number of instances behind it.
      *
-     * @param name such as {@code orders--west}
-     * @param failover whether they also serve the plain name. Then {@code leftOut} is about the
-     *     calls to that name
+     * @param name the site-qualified service name, such as {@code orders--west}
+     * @param failover whether the instances also take failover calls to the plain name, such as
+     *     {@code orders}. If so, {@code leftOut} refers to those calls
      * @param leftOut how many of the instances get no calls from this application, by reason
      */
     public record ImportDescriptor(
@@ -135,7 +138,8 @@ public record SitesDescriptor(
             Route route = routes.apply(failsOver ? first.service() : name);
             Map<Reason, Long> leftOut = new TreeMap<>();
             Map<CatalogEntry, Reason> reasons = failsOver ? route.remoteLeftOut() : route.leftOut();
-            // A route without failover has no reasons for remote instances.
+            // A route without failover gives no reason for skipping remote instances, so report
+            // them as standby.
             Reason otherwise = failsOver && route.failover().isEmpty() ? Reason.STANDBY : null;
             for (CatalogEntry entry : all) {
                 Optional.ofNullable(reasons.getOrDefault(entry, otherwise))
@@ -166,7 +170,9 @@ public record SitesDescriptor(
      */
     public record FailoverDescriptor(
             String text, int here, int needed, Map<String, Double> shares, boolean lastResort) {
-        /** Returns empty if no call leaves this site. */
+        /**
+         * Describes the failover of a route, or returns empty if all its calls stay in this site.
+         */
         public static Optional<FailoverDescriptor> of(Route route) {
             return route.failover()
                     .map(

@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Lets {@code spring.config.import=configserver:} find its server by gossip. It is a listener, so
- * that it runs after the initializers with which other registries offer the same.
+ * Lets {@code spring.config.import=configserver:} find the Config Server through gossip. It is a
+ * listener so that it runs after the bootstrap initializers of other registries, whose lookup it
+ * wraps.
  */
 public final class ConfigImportListener implements ApplicationListener<ApplicationStartingEvent> {
     @Override
@@ -43,8 +44,8 @@ public final class ConfigImportListener implements ApplicationListener<Applicati
         private static Function create(ConfigurableBootstrapContext bootstrap, Function other) {
             PropertyResolver settings =
                     Objects.requireNonNull(bootstrap.get(PropertyResolver.class));
-            // A test without a cluster name is isolated in its own cluster, but that happens only
-            // after this lookup, so it must be detected here.
+            // Skip gossip in a test without a cluster name, so that it does not contact a real
+            // cluster. TestIsolation normally prevents that, but it runs only after this lookup.
             boolean isIsolated =
                     TestIsolation.isInTest()
                             && settings.get(PREFIX + ".cluster", String.class, "").isEmpty();

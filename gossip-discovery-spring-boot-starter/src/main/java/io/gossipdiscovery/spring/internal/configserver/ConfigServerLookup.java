@@ -76,7 +76,8 @@ public final class ConfigServerLookup
     }
 
     /**
-     * If all servers are gone, returns the last ones, which the Config client would keep anyway.
+     * Returns the Config Server instances. If none is left, it returns the last known instances,
+     * which the Config client would keep using anyway.
      */
     @Override
     public List<ServiceInstance> apply(String service) {

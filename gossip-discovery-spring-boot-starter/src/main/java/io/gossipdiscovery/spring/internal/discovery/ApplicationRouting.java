@@ -10,15 +10,16 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * The routing of one application. The load balancer, the events and the actuator share it, so they
- * cannot disagree. Thread-safe.
+ * Gives access to an application's instance filters and load balancing state. The load balancer,
+ * the change events and the actuator share it, so they agree on which instances get calls.
+ * Thread-safe.
  */
 public final class ApplicationRouting {
     private final GossipDiscoveryClient client;
 
     /**
-     * The callers by service name. There is one for each child context that Spring Cloud
-     * LoadBalancer has created.
+     * The load balancing state of each called service, keyed by service name. There is one entry
+     * for each child context that Spring Cloud LoadBalancer has created.
      */
     private final Map<String, ServiceCaller> callers =
             new ConcurrentSkipListMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -36,7 +37,10 @@ public final class ApplicationRouting {
         return client;
     }
 
-    /** Returns the router with the application's filters, which knows nothing about calls. */
+    /**
+     * Returns a router that applies the application's instance filters. It does not take failed
+     * calls into account.
+     */
     public Router router() {
         return client.router();
     }
@@ -47,7 +51,8 @@ public final class ApplicationRouting {
     }
 
     /**
-     * Returns the caller of a name in any case, or empty if the application has never called it.
+     * Returns the load balancing state of a service, or empty if the application has never called
+     * it. The name is not case-sensitive.
      */
     public Optional<ServiceCaller> caller(String service) {
         return Optional.ofNullable(callers.get(service));

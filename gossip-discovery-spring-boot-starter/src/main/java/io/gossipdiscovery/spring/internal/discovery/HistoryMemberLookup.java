@@ -13,14 +13,18 @@ import java.util.TreeMap;
 public final class HistoryMemberLookup {
     private HistoryMemberLookup() {}
 
-    /** Returns the node of an instance for the log, or its site if it runs in another one. */
+    /**
+     * Returns the location of an instance for log messages: its site if it is remote, and otherwise
+     * its node.
+     */
     public static Object where(CatalogEntry entry) {
         return entry.site().isPresent() ? entry.site().get() : entry.node();
     }
 
     /**
-     * Returns the member to name in the history. A held instance is shown under its own name, so
-     * that its failures are not attributed to the node that holds it.
+     * Returns the member to name in the event history. An instance that a node announces for
+     * another process gets a synthetic member, so that its failures are not attributed to that
+     * node.
      */
     public static Optional<Member> of(GossipDiscovery node, CatalogEntry entry) {
         if (entry.isHeld()) {

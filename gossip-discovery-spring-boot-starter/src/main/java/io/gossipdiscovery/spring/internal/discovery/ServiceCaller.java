@@ -28,8 +28,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
 /**
- * The core's {@link Caller} for one service that this application calls. This class keeps it
- * supplied with the instances, in Spring Cloud's type. Thread-safe.
+ * Holds the load balancing state ({@link Caller}) for one service that this application calls, and
+ * keeps its list of {@link ServiceInstance} objects up to date. Thread-safe.
  */
 public final class ServiceCaller {
     private static final Logger log = LoggerFactory.getLogger(ServiceCaller.class);
@@ -56,14 +56,15 @@ public final class ServiceCaller {
     private boolean hasWarnedOfTls;
 
     /**
-     * The instances of a client other than ours, and the route that may add other sites to them.
+     * The instances from another discovery client, together with gossip's route, which may add
+     * instances of other sites for failover.
      */
     private record OtherList(List<ServiceInstance> instances, Route route) {}
 
     /**
-     * Creates a caller that knows no instance yet.
+     * Creates the load balancing state for a service, initially without instances.
      *
-     * @param router has the application's filters
+     * @param router applies the application's instance filters
      * @param security null unless an extension secures the calls
      */
     public ServiceCaller(
@@ -83,7 +84,7 @@ public final class ServiceCaller {
                         settings.choice() == Choice.ADAPTIVE);
     }
 
-    /** Returns the name as the application has written it. It may include a site. */
+    /** Returns the service name as the application has written it, which may have a site suffix. */
     public String service() {
         return service;
     }
@@ -117,15 +118,15 @@ public final class ServiceCaller {
         return !secure.isEmpty() && !secure.contains(address);
     }
 
-    /** Makes the caller prefer the instances of a zone. */
+    /** Makes the load balancer prefer the instances of a zone. */
     public synchronized void preferZone(@Nullable String zone) {
         this.zone = zone;
         update(candidates);
     }
 
     /**
-     * Updates the caller with the instances from the catalog. Returns false if none of them can be
-     * called.
+     * Updates the {@link Caller} with the instances from the catalog. Returns false if none of them
+     * can be called.
      */
     public boolean useGossip(Catalog catalog) {
         Route route = router.route(catalog, service);
@@ -146,8 +147,8 @@ public final class ServiceCaller {
     }
 
     /**
-     * Updates the caller with the instances of another discovery client, such as fixed addresses
-     * from the settings. Failover to other sites still applies.
+     * Updates the {@link Caller} with the instances of another discovery client, such as fixed
+     * addresses from the settings. Failover to other sites still applies.
      */
     public synchronized void useOther(List<ServiceInstance> listed, Catalog catalog) {
         OtherList latest = new OtherList(listed, router.route(catalog, service));
@@ -171,7 +172,9 @@ public final class ServiceCaller {
         return ServiceInstances.isRemote(instance) && listed.contains(instance);
     }
 
-    /** Updates the caller with the merged instances of both registries during a migration. */
+    /**
+     * Updates the {@link Caller} with the merged instances of both registries during a migration.
+     */
     public synchronized void useMerged(Candidates merged) {
         if (!merged.equals(source)) {
             update(merged);
@@ -211,8 +214,8 @@ public final class ServiceCaller {
     }
 
     /**
-     * Explains why none of the instances can be called. Warns only once, until the service can be
-     * called again.
+     * Logs a warning if the service cannot be called because its instances lack TLS. The warning is
+     * not repeated until the service has been callable again.
      */
     private void warnIfTlsIsMissing(Stream<ServiceInstance> unusable) {
         if (!hasWarnedOfTls && unusable.anyMatch(it -> !it.isSecure())) {
@@ -227,13 +230,16 @@ public final class ServiceCaller {
     public Route route(Catalog catalog, long nowNanos) {
         Route route = router.route(catalog, service);
         if (!(source instanceof Route)) {
-            return route; // the caller has instances that gossip does not know
+            return route; // The load balancer's instances did not come from this route.
         }
         useGossip(catalog);
         return caller.explain(route, nowNanos);
     }
 
-    /** Returns the calls that go to other sites, whichever registry lists the local instances. */
+    /**
+     * Returns the share of calls that go to other sites, or empty if none do. This also works if
+     * the local instances come from another registry.
+     */
     public Optional<Failover> failover(Catalog catalog, long nowNanos) {
         return caller.explain(route(catalog, nowNanos), nowNanos).failover();
     }

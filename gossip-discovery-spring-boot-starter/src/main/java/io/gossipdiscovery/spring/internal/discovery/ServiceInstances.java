@@ -14,7 +14,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Converts the routes of one router to Spring's type, once for each route. Thread-safe. */
+/**
+ * Converts a {@link Route} to a list of {@link ServiceInstance} objects, and caches the list until
+ * the route changes. Thread-safe.
+ */
 public final class ServiceInstances {
     /** Maximum number of cached services. At the limit, the cache is cleared. */
     private static final int MAX_SERVICES = 4096;
@@ -27,9 +30,8 @@ public final class ServiceInstances {
     }
 
     /**
-     * Returns the other site in which an instance runs. If Spring or an extension has wrapped our
-     * instance, or if it comes from a bridge through another registry's client, only its metadata
-     * can tell.
+     * Returns the remote site in which an instance runs, or empty for a local instance. For a
+     * wrapped instance, or one from another registry's client, the site is read from the metadata.
      */
     public static Optional<String> siteOf(ServiceInstance instance) {
         if (instance instanceof GossipServiceInstance ours) {

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Keeps metadata away from Spring Cloud that would harm the caller. The application cannot register
- * such metadata. If another member announces it, the instance still gets calls, but without the
- * harmful value.
+ * Guards against instance metadata that would break Spring Cloud in the calling application.
+ * Registering such metadata is refused. If another member announces it, the value is removed or
+ * capped, and the instance still gets calls.
  */
 public final class SpringMetadata {
     /**
@@ -18,12 +18,18 @@ public final class SpringMetadata {
 
     private static final String WEIGHT = "weight";
 
-    /** The highest weight. Spring's load balancer needs memory for each unit of it. */
+    /**
+     * The highest allowed load balancer weight. Spring's weighted load balancer allocates memory in
+     * proportion to the weights.
+     */
     private static final int MAX_WEIGHT = 10_000;
 
     private SpringMetadata() {}
 
-    /** Throws an {@link IllegalArgumentException} if the metadata is harmful. */
+    /**
+     * Throws an {@link IllegalArgumentException} if the metadata has a {@code cors} entry or a
+     * weight above {@link #MAX_WEIGHT}.
+     */
     public static void check(Map<String, String> metadata) {
         if (isTooHeavy(metadata)) {
             throw new IllegalArgumentException("the metadata weight is more than " + MAX_WEIGHT);
@@ -53,7 +59,7 @@ public final class SpringMetadata {
         try {
             return Integer.parseInt(metadata.getOrDefault(WEIGHT, "1")) > MAX_WEIGHT;
         } catch (NumberFormatException e) {
-            return false; // callers use their default weight
+            return false; // Spring uses its default for a weight that is not a number.
         }
     }
 }

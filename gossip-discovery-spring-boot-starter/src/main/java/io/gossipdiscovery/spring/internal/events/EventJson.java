@@ -15,8 +15,8 @@ public final class EventJson {
     private EventJson() {}
 
     /**
-     * Returns a builder with the modules on the class path, such as Kotlin's. A time keeps its
-     * zone. A field that an older sender lacks is null or 0.
+     * Returns a mapper builder with the Jackson modules on the class path, such as Kotlin's.
+     * Date-time values keep their time zone, and missing fields are read as null or 0.
      */
     public static JsonMapper.Builder builder() {
         return JsonMapper.builder()

@@ -28,13 +28,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /**
- * Passes on what the calls to one service have shown: to the log, to the node's history and
- * problems, and to the failure detector. Thread-safe.
+ * Reports load balancing events for one service, such as ejections and failovers, to the log, to
+ * the node's diagnostics and to the failure detector. Thread-safe.
  */
 public final class CallLog {
     private static final Logger log = LoggerFactory.getLogger(CallLog.class);
 
-    /** The minimum time between two probes that timeouts of calls start. */
+    /** The minimum time between two node probes that are triggered by timed-out calls. */
     private static final long PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final GossipNode node;
@@ -43,8 +43,8 @@ public final class CallLog {
     private final AtomicLong probedNanos = new AtomicLong(System.nanoTime() - PROBE_INTERVAL_NANOS);
 
     /**
-     * The node with which the caller is registered for problem reporting. Restarting the context
-     * creates a new node.
+     * The node whose diagnostics currently monitor the calls to this service. Restarting the
+     * application context creates a new node.
      */
     private final AtomicReference<@Nullable GossipDiscovery> watchedBy = new AtomicReference<>();
 
@@ -54,7 +54,10 @@ public final class CallLog {
         this.caller = caller.caller();
     }
 
-    /** Makes sure that the running node watches the caller, and logs the caller's latest events. */
+    /**
+     * Registers the {@link Caller} with the running node's diagnostics if necessary, and logs its
+     * pending events.
+     */
     void update() {
         GossipDiscovery running = node.running().orElse(null);
         if (running != null
@@ -132,8 +135,8 @@ public final class CallLog {
     private static void ejected(
             GossipDiscovery running, CatalogEntry entry, ConnectionFailure failure) {
         addToHistory(running, entry, Kind.EJECTED, failure.name());
-        // Skip imported instances. Their node is only the link node, which is not involved in the
-        // call.
+        // Skip instances of other sites. Their catalog entry names the local link node, which is
+        // not involved in the call.
         if (entry.site().isEmpty()) {
             running.checkNow(entry.node().address());
             if (failure != ConnectionFailure.TIMED_OUT) {
@@ -166,7 +169,10 @@ public final class CallLog {
         }
     }
 
-    /** Returns empty if the instance has gone, or comes from another registry. */
+    /**
+     * Finds the catalog entry for an address. Returns empty if the instance has gone, or comes from
+     * another registry.
+     */
     private Optional<CatalogEntry> find(Target target) {
         Catalog catalog = node.catalog();
         return Stream.of(catalog.all(service), catalog.dead(service), catalog.remote(service))

@@ -47,7 +47,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     /**
      * Creates the reporter for one service.
      *
-     * @param connectRetry null if no request is sent again
+     * @param connectRetry null if retries are disabled
      */
     public CallReporter(
             ServiceCaller service,
@@ -75,7 +75,8 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     @Override
     public void onStartRequest(
             Request<Object> request, @Nullable Response<ServiceInstance> chosen) {
-        // With Spring's retry, Feign also reports a start if there is no instance.
+        // Check for null, because Feign with Spring Retry reports a start even if no instance was
+        // found.
         ServiceInstance instance = chosen == null ? null : chosen.getServer();
         if (instance == null) {
             return;
@@ -123,8 +124,8 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
      */
     void answered(@Nullable Request<?> request, @Nullable Object response) {
         if (response instanceof ClientHttpResponse) {
-            // Spring passes the raw response only if reading its status failed. That is the point
-            // at which HttpURLConnection waits for the response to a POST, so this is a timeout.
+            // Count this as a timeout. Spring passes the raw response only if reading its status
+            // failed, which is where HttpURLConnection waits for the response to a POST.
             end(request, Outcome.TIMEOUT);
         } else if (response instanceof ResponseData data && data.getHttpStatus() != null) {
             end(request, Outcome.ofHttpStatus(data.getHttpStatus().value()));
@@ -135,7 +136,10 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         }
     }
 
-    /** Ends the latest call of a request, unless its end is known already. */
+    /**
+     * Records the outcome of a request's current attempt, unless an outcome has already been
+     * recorded.
+     */
     void end(@Nullable Request<?> request, Outcome outcome) {
         Call<ServiceInstance> call = running.remove(request);
         if (call != null) {
@@ -160,7 +164,8 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         }
         ServiceInstance called = call.instance();
         boolean isGateway = GatewayAttempts.urlOf(request) != null;
-        // If an extension has wrapped the instance, the exception may name either address.
+        // Try both the wrapped and the real instance, because an extension may have changed the
+        // host, and the exception may name either.
         ConnectionFailure failure =
                 ClientExceptions.failureOf(exception, called, isGateway)
                         .or(
@@ -182,10 +187,14 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         }
     }
 
-    /** Starts the checks that the caller asks for, and logs its events. */
+    /**
+     * Starts the connection checks that the {@link Caller} has requested, and logs its pending
+     * events.
+     */
     void follow(long nowNanos) {
         for (Caller.Check due : caller.startChecks(nowNanos)) {
-            // A failed handshake also leads to checks of other instances, which may have no TLS.
+            // Check only the TCP connection of an instance without TLS. It may be checked because
+            // another instance's handshake has failed.
             boolean skipsHandshake =
                     due.seen() == ConnectionFailure.TLS
                             && service.isPlaintextAmongTls(due.target());

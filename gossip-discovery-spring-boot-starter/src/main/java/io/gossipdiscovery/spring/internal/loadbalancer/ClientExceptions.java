@@ -34,12 +34,12 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /**
- * Reads from the exception of an HTTP client how a call has failed. Only types and stack frames
- * decide, because the operating system translates its messages. Some types are compared by name,
- * because their libraries may not be on the classpath.
+ * Classifies the exceptions of HTTP clients. It looks only at types and stack frames, because the
+ * operating system localizes error messages. Some types are compared by name, because their
+ * libraries may not be on the classpath.
  *
- * <p>No failure proves that the request was not sent: it may be about a second connection that the
- * client has opened by itself.
+ * <p>Even a failed connection does not prove that the request was not sent, because the client may
+ * have opened a second connection, for example for a redirect.
  */
 final class ClientExceptions {
     /** Maximum number of nested causes to look at. */
@@ -152,8 +152,8 @@ final class ClientExceptions {
     }
 
     /**
-     * Returns false if the exception comes from another client. That happens if an interceptor
-     * fails to fetch a token, for example.
+     * Returns whether an exception comes from the call to the given instance rather than from a
+     * nested call, such as an interceptor's request for a token.
      */
     private static boolean isAbout(ServiceInstance called, Throwable exception, boolean isGateway) {
         if (HAS_WEB_CLIENT && exception instanceof WebClientRequestException request) {

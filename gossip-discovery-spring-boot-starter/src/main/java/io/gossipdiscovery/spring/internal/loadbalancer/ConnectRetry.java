@@ -14,11 +14,10 @@ import java.util.WeakHashMap;
 import java.util.function.Function;
 
 /**
- * Sends a safe request once more if the client could not connect. Thread-safe.
+ * Retries a GET, HEAD or OPTIONS request once if the client could not connect. Thread-safe.
  *
- * <p>A failed connection does not prove that the request was not sent. A client opens further
- * connections by itself, for a redirect or for a retry of its own. So other requests are not
- * repeated.
+ * <p>Other methods are not retried, because the request may already have been sent. The failed
+ * connection could be a second one, which the client opened for a redirect or for its own retry.
  */
 public final class ConnectRetry {
     /** Methods that change nothing (RFC 9110, section 9.2.1). */
@@ -42,12 +41,18 @@ public final class ConnectRetry {
         return SAFE_METHODS.contains(method);
     }
 
-    /** Returns what the load balancer should avoid, or null if this thread makes no retry. */
+    /**
+     * Returns the address at which the first attempt failed, so that the load balancer can avoid
+     * it. Returns null unless this thread is running a retry.
+     */
     static @Nullable Target failedTarget() {
         return FAILED.get();
     }
 
-    /** Marks the exception of an attempt that could not connect. */
+    /**
+     * Remembers that an exception was caused by a failed connection to {@code target}, which makes
+     * the request eligible for a retry.
+     */
     void addFailedConnection(Throwable failure, Target target) {
         failedConnections.put(failure, target);
     }
@@ -56,8 +61,8 @@ public final class ConnectRetry {
      * Runs {@code first}. If that attempt could not connect and the request may be repeated, runs
      * {@code second}.
      *
-     * <p>Always removes the mark from the exception. Otherwise an enclosing call, whose filter has
-     * made this one, would be repeated.
+     * <p>The exception is always removed from {@link #failedConnections}. Otherwise, if this call
+     * was made by an interceptor of another call, that outer call would be retried too.
      */
     <T, E extends Exception> T send(boolean mayRepeat, Attempt<T, E> first, Attempt<T, E> second)
             throws E {

@@ -25,20 +25,20 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
- * Connects to an instance to find out whether a client's failure was the instance's. Sends no
- * request. Thread-safe.
+ * Opens a test connection, without sending a request, to find out whether an instance is to blame
+ * for a failed call. Thread-safe.
  *
- * <p>The client's exception does not tell. It may be about the target of a redirect, or about the
- * client of a gateway that has aborted its upload.
+ * <p>The HTTP client's exception is not enough, because it may concern the target of a redirect, or
+ * an upload that a gateway's client has aborted.
  */
 public final class ConnectionCheck {
     /**
-     * Checks that run at the same time. Further ones wait, and there is one for each instance at
-     * most.
+     * Maximum number of concurrent connection checks. Further checks are queued, at most one for
+     * each instance.
      */
     private static final int MAX_CHECKS = 16;
 
-    /** Time for each answer in the TLS handshake. After it, the handshake counts as failed. */
+    /** The read timeout during the TLS handshake. If it elapses, the handshake counts as failed. */
     private static final int HANDSHAKE_MILLIS = 5000;
 
     /** Runs the checks. The pool needs no shutdown, because idle threads end after one second. */
@@ -57,8 +57,9 @@ public final class ConnectionCheck {
     /**
      * Creates the check for one application.
      *
-     * @param bundles the application's certificates; null if it has none
-     * @param security what clients demand of each service; null if they check no names
+     * @param bundles the application's SSL bundles, or null if it has none
+     * @param security supplies the TLS context for each service, or null if service names are not
+     *     verified
      */
     public ConnectionCheck(@Nullable SslBundles bundles, @Nullable CallSecurity security) {
         this.security = security;

@@ -19,9 +19,9 @@ import org.springframework.web.reactive.function.client.ClientRequest;
 import reactor.util.context.ContextView;
 
 /**
- * Keeps calls from circling between sites. A call to another site has a header with the name of its
- * service. While an application serves such a request, its own calls to that service stay in its
- * site. So an ingress cannot send the call on, even if it forwards to the plain name.
+ * Prevents calls from looping between sites. A call to another site carries a header with the
+ * service name. While an application handles such a request, its own calls to that service do not
+ * fail over, so a gateway in the receiving site cannot forward the call to yet another site.
  */
 public final class FailoverHeader {
     static final String NAME = "Gossip-Failover";
@@ -35,14 +35,20 @@ public final class FailoverHeader {
 
     private FailoverHeader() {}
 
-    /** Returns the value for a call to an instance, or null if the call needs no header. */
+    /**
+     * Returns the header value for a call to an instance of another site, which is the service
+     * name. Returns null for a local instance.
+     */
     static @Nullable String valueFor(@Nullable ServiceInstance instance) {
         return instance != null && ServiceInstances.isRemote(instance)
                 ? ServiceInstances.plainService(instance)
                 : null;
     }
 
-    /** Returns the headers for a call to an instance. Does not change the given ones. */
+    /**
+     * Returns a copy of the headers with the failover header added if the instance is in another
+     * site, and otherwise the original headers.
+     */
     static HttpHeaders addTo(HttpHeaders headers, @Nullable ServiceInstance instance) {
         String value = valueFor(instance);
         if (value == null) {
@@ -54,7 +60,10 @@ public final class FailoverHeader {
         return copy;
     }
 
-    /** Returns whether an outgoing request has the header, as it does in a gateway. */
+    /**
+     * Returns whether an outgoing request already has the failover header for this service, as
+     * happens when a gateway forwards it.
+     */
     static boolean isOn(Request<?> request, String service) {
         RequestData data = GatewayAttempts.dataOf(request);
         HttpHeaders headers = data == null ? null : data.getHeaders();

@@ -19,11 +19,11 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Keeps the load balancer's choices in the attributes of a gateway's request. From them, a retry
- * learns which instances to avoid.
+ * Records the load balancer's choices in the attributes of a gateway request, so that a retry knows
+ * which instances to avoid.
  *
- * <p>Our own retry is made after all filters, so that each filter runs once. The load balancer is
- * one of these filters, and this is how the retry learns what it did.
+ * <p>The retry repeats only the sending step, after all filters have run. The attributes are its
+ * only way to learn what the load balancer filter has chosen.
  */
 final class GatewayAttempts {
     private static final String ATTRIBUTE = GatewayAttempts.class.getName();
@@ -51,8 +51,8 @@ final class GatewayAttempts {
             ServiceInstance instance) {
 
         /**
-         * Returns whether the attempt could not connect, and its headers suit another instance too.
-         * They do not if a filter has written the address of this instance into one.
+         * Returns whether the request can be retried on another instance. That requires a failure
+         * to connect, and that no filter has written this instance's address into a header.
          */
         boolean mayGoElsewhere(Throwable exception, HttpHeaders headers) {
             Predicate<String> hasAddress =
@@ -68,15 +68,18 @@ final class GatewayAttempts {
         }
 
         /**
-         * Returns the instance for the retry: the given one, unless that would give up TLS. It is
-         * not known here whether the route has asked for TLS.
+         * Returns {@code other} as the instance for the retry. If it is null, or would downgrade
+         * the call from TLS to plain HTTP, the original instance is tried again.
          */
         ServiceInstance next(@Nullable ServiceInstance other) {
             return other == null || instance.isSecure() && !other.isSecure() ? instance : other;
         }
     }
 
-    /** Records an attempt, if its request is a gateway's. */
+    /**
+     * Records an attempt in the request's attributes. Does nothing unless the request comes from a
+     * gateway.
+     */
     static void add(Attempt attempt, Target target) {
         RequestData data = dataOf(attempt.request);
         if (data == null || urlOf(attempt.request) == null) {
@@ -93,7 +96,8 @@ final class GatewayAttempts {
     }
 
     /**
-     * Returns where the earlier attempts of a request have gone. Empty unless it is a gateway's.
+     * Returns the addresses that a gateway has already tried for a request, or an empty list for a
+     * request of any other client.
      */
     static List<Target> tried(Request<?> request) {
         RequestData data = dataOf(request);
@@ -119,7 +123,10 @@ final class GatewayAttempts {
                 : null;
     }
 
-    /** Returns the URL with the address of another instance. Keeps TLS, and all escapes. */
+    /**
+     * Returns the URL with the host and port of another instance. It never downgrades HTTPS, and
+     * preserves percent-encoding.
+     */
     static URI urlAt(ServiceInstance instance, URI url) {
         String scheme = instance.isSecure() ? "https" : url.getScheme();
         String query = url.getRawQuery() == null ? "" : "?" + url.getRawQuery();

@@ -26,9 +26,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Shortens the list of the application's suppliers to the one instance that gets the call. Spring's
- * round robin then takes that one. So hints, API versions, sticky sessions and weights decide
- * first, as they do without us, and the {@link Caller} chooses among what they leave. Thread-safe.
+ * Chooses the instance for each call, and passes it to Spring's round-robin balancer as a list of
+ * one. The application's {@link ServiceInstanceListSupplier} chain runs first, so hints, API
+ * versions, sticky sessions and weights work as usual. The {@link Caller} then chooses among the
+ * remaining instances. Thread-safe.
  */
 final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     private final ServiceCaller service;
@@ -36,14 +37,15 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     private final CallReporter reporter;
 
     /**
-     * The application's chain of suppliers, without the outer ones whose function the {@link
-     * Caller} already provides.
+     * The application's chain of instance suppliers, without the outer ones for retries, caching
+     * and zone preference, which the {@link Caller} replaces.
      */
     private final ServiceInstanceListSupplier rules;
 
     /**
-     * A shortcut that updates the caller without running the suppliers. It is null until a lookup
-     * has shown that they apply no rules and use only our discovery client.
+     * A shortcut that refreshes the {@link Caller}'s instances without running the supplier chain.
+     * It is null until a lookup has shown that the chain filters nothing and uses no other
+     * registry.
      */
     private volatile @Nullable Mono<Void> updateWithoutRules;
 
@@ -64,7 +66,8 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
         this.lookup = lookup;
         this.reporter = reporter;
         ServiceInstanceListSupplier inner = supplier;
-        // Exact classes are compared, because a subclass may have rules of its own.
+        // Compare exact classes, because a subclass may filter instances in its own way and must
+        // not be skipped.
         while (inner.getClass() == RetryAwareServiceInstanceListSupplier.class
                 || inner.getClass() == CachingServiceInstanceListSupplier.class
                 || inner.getClass() == ZonePreferenceServiceInstanceListSupplier.class) {
@@ -154,8 +157,8 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     }
 
     /**
-     * Applies the suppliers to the next offer only if it adds instances. Suppliers may be stateful,
-     * so they are not run twice on the same list.
+     * Runs the suppliers on the wider set of instances, {@code offer}, but only if it is larger
+     * than {@code previous}. Suppliers may be stateful, so they are not run twice on the same list.
      */
     private Mono<List<ServiceInstance>> ifWider(Question question, Offer offer, Offer previous) {
         return lookup.offer(offer, question.staysInSite).size()
@@ -174,8 +177,8 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
                                 updateWithoutRules = query.quickUpdate;
                             }
                         })
-                // Filter again, because a supplier may return a cached list or one that was built
-                // for another query.
+                // Remove remote instances again if the call must stay in this site, because a
+                // supplier may return a list that was built for another call.
                 .map(left -> InstanceLookup.allowed(left, question.staysInSite));
     }
 }

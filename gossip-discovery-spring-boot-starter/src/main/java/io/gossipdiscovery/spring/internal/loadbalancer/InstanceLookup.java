@@ -32,9 +32,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Makes the discovery clients from which the suppliers of one service get their instances. Each
- * lookup brings the caller up to date, and returns one of its {@linkplain Offer offers}.
- * Thread-safe.
+ * Wraps the discovery clients that Spring Cloud LoadBalancer uses for one service. Each lookup
+ * refreshes the {@link ServiceCaller}, and returns either the preferred instances or a wider set,
+ * as selected by an {@link Offer}. Thread-safe.
  */
 public final class InstanceLookup {
     private final GossipNode node;
@@ -55,14 +55,17 @@ public final class InstanceLookup {
      */
     private final Set<Query> widerQueries = ConcurrentHashMap.newKeySet();
 
-    /** What the load balancer wants from one lookup. */
+    /**
+     * The parameters of one instance lookup: how wide a set of instances to return, and whether to
+     * exclude other sites.
+     */
     static final class Query {
         final Offer offer;
         final boolean staysInSite;
 
         /**
-         * A constant-time way to update the caller, which runs on subscription. It is set only if
-         * gossip and fixed addresses are the only sources of instances.
+         * Refreshes the {@link ServiceCaller}'s instances in constant time when subscribed to. It
+         * is set only if gossip and fixed addresses are the only sources of instances.
          */
         volatile @Nullable Mono<Void> quickUpdate;
 
@@ -93,8 +96,8 @@ public final class InstanceLookup {
 
     /**
      * Runs a supplier for a query and returns the first list that it emits. If the supplier calls
-     * our discovery client on another thread, the query cannot be identified, so it gets the widest
-     * offer that any running query asks for.
+     * the discovery client on another thread, its query cannot be identified, so it gets the widest
+     * set of instances that any running query asks for.
      */
     Mono<List<ServiceInstance>> ask(Supplier<Flux<List<ServiceInstance>>> supplier, Query query) {
         return new Mono<>() {
@@ -149,8 +152,8 @@ public final class InstanceLookup {
     }
 
     private void use(List<ServiceInstance> found) {
-        // If the node is not ready, another client has answered, and this call must not wait for
-        // gossip.
+        // Check readiness first, so that the comparison never blocks. If the node is still joining,
+        // the instances came from another discovery client.
         if (node.isCatalogReady(service.service())
                 && found.equals(gossip.getInstances(service.service()))) {
             service.useGossip(node.catalog());
@@ -159,7 +162,10 @@ public final class InstanceLookup {
         }
     }
 
-    /** Wraps the application's client. Other services than this one are passed through. */
+    /**
+     * Wraps the application's discovery client, so that lookups of this service take the load
+     * balancing state into account. Lookups of other services are passed through.
+     */
     public DiscoveryClient wrap(DiscoveryClient client) {
         String name = service.service();
         Optional<Supplier<Candidates>> merged =
@@ -189,7 +195,8 @@ public final class InstanceLookup {
                         query == null
                                 ? hasOtherSites() && FailoverHeader.hasArrived(name)
                                 : query.staysInSite;
-                // A supplier may change the list, as it can with other registries.
+                // Return a mutable copy, because a supplier may change the list, as it can with
+                // other registries.
                 return new ArrayList<>(offer(offerFor(query), staysInSite));
             }
 

@@ -51,8 +51,8 @@ public final class LoadBalancerDefaults implements EnvironmentPostProcessor, Ord
     }
 
     /**
-     * Returns how long Spring's cache would keep a list if this class had not switched it off. Zero
-     * if the application has decided about that cache itself.
+     * Returns the time to live that Spring Cloud LoadBalancer's cache would have if this class had
+     * not disabled it. Returns zero if the application enables or disables that cache explicitly.
      */
     public static Duration replacedCacheTime(Environment environment) {
         ConfigurationPropertyName name = ConfigurationPropertyName.of(CACHE);

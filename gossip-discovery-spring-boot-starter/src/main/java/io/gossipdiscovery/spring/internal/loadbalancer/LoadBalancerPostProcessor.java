@@ -15,10 +15,11 @@ import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import java.lang.reflect.Method;
 
 /**
- * Lets the default balancer of one service take its instance from {@link GossipLoadBalancer}.
+ * Makes Spring Cloud's default load balancer for a service use {@link GossipLoadBalancer}. A
+ * balancer that the application defines is left alone.
  *
- * <p>Spring Cloud creates that bean only if the application has no balancer of its own. A bean of
- * ours could not know that, because default configurations are registered in no fixed order.
+ * <p>A conditional bean could not detect the application's balancer reliably, because default
+ * configurations are registered in no fixed order.
  */
 public final class LoadBalancerPostProcessor implements BeanPostProcessor {
     private final String service;

@@ -57,7 +57,8 @@ public final class MissingRouteFilter implements WebFilter {
     }
 
     /**
-     * Looks at the first segments of the path, because routes often have a prefix such as {@code
+     * Records a failed call if the path names a known service that has no callable instance.
+     * Several leading segments are tried, because routes often have a prefix such as {@code
      * /api/v1}.
      */
     private void report(String path) {

@@ -25,7 +25,8 @@ public final class RetryingFeignCapability implements Capability {
         return (request, options) -> {
             ConnectRetry.Attempt<Response, IOException> attempt =
                     () -> client.execute(request, options);
-            // Feign's default client turns a GET with a body into a POST.
+            // Do not retry a request with a body, because Feign's default client turns a GET with a
+            // body into a POST.
             boolean mayRepeat =
                     ConnectRetry.isSafe(request.httpMethod().name()) && request.body() == null;
             return connectRetry.send(mayRepeat, attempt, attempt);

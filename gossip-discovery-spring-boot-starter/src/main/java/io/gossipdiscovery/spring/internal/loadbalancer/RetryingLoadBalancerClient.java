@@ -44,7 +44,8 @@ public class RetryingLoadBalancerClient extends BlockingLoadBalancerClient {
         if (rewind == null) {
             return connectRetry.send(false, attempt, attempt);
         }
-        // The interceptors that follow may change the request in place.
+        // Save the headers and attributes for the retry, because later interceptors may change them
+        // in place.
         HttpHeaders headers = new HttpHeaders();
         request.getHeaders().forEach(headers::addAll);
         Map<String, Object> attributes = new HashMap<>(request.getAttributes());

@@ -25,7 +25,7 @@ public class RetryingWebClientFilter extends ReactorLoadBalancerExchangeFilterFu
     /**
      * Creates the filter for all load-balanced clients of an application.
      *
-     * @param connectRetry null if no request is sent again
+     * @param connectRetry null if retries are disabled
      */
     public RetryingWebClientFilter(
             ReactiveLoadBalancer.Factory<ServiceInstance> loadBalancers,
@@ -40,7 +40,8 @@ public class RetryingWebClientFilter extends ReactorLoadBalancerExchangeFilterFu
         if (connectRetry == null) {
             return WebClientAttempt.of(List.of(), () -> super.filter(request, next));
         }
-        // A body may be a stream that can be read only once.
+        // Do not retry a request with a body, because the body may be a stream that can be read
+        // only once.
         boolean mayRepeat =
                 ConnectRetry.isSafe(request.method().name())
                         && request.body() == BodyInserters.empty();

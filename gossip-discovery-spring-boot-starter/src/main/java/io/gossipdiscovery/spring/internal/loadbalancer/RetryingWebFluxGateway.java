@@ -42,11 +42,12 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Gives Spring Cloud Gateway on WebFlux a retry. Wraps the filter that sends the request. A filter
- * of our own could not be placed after all others, so those would run twice.
+ * Makes Spring Cloud Gateway on WebFlux retry on another instance if it cannot connect. It proxies
+ * the {@link NettyRoutingFilter}, because a separate retry filter could not be ordered after all
+ * other filters, which would then run twice.
  *
- * <p>That filter asks for the body when it has a connection, before it writes the first byte. If it
- * has never asked, nothing was sent, and a request with any method may go to another instance.
+ * <p>The routing filter asks for the request body only once it is connected. If it has not asked,
+ * nothing was sent, so a request with any method can be retried.
  */
 public final class RetryingWebFluxGateway implements BeanPostProcessor {
     private static final GatewayFilterChain END = exchange -> Mono.empty();
@@ -97,12 +98,15 @@ public final class RetryingWebFluxGateway implements BeanPostProcessor {
                 .then(Mono.defer(() -> chain.filter(exchange)));
     }
 
-    /** Reports the end of the first attempt and the start of the second, as the gateway would. */
+    /**
+     * Chooses the instance for the retry, and notifies the load balancer's lifecycle listeners of
+     * the failed attempt and the new one.
+     */
     @SuppressWarnings({"rawtypes", "unchecked"})
     private static Mono<ServiceInstance> chooseAgain(
             Attempt first, Throwable failure, ServerWebExchange exchange) {
-        // The retry starts an observation of its own, and the gateway stops only the last
-        // one.
+        // Stop the first attempt's observation, because the retry starts a new one and the gateway
+        // stops only the last.
         if (exchange.getAttributes().remove(ServerWebExchangeUtils.GATEWAY_OBSERVATION_ATTR)
                 instanceof Observation observation) {
             observation.error(failure).stop();
@@ -135,7 +139,10 @@ public final class RetryingWebFluxGateway implements BeanPostProcessor {
                                                         new DefaultResponse(next))));
     }
 
-    /** Replaces what the gateway's own filters have written about the first instance. */
+    /**
+     * Points the exchange at the next instance by updating its URL, load balancer response and
+     * sticky session cookie.
+     */
     private static ServerWebExchange moveTo(
             ServiceInstance next, Attempt first, ServerWebExchange exchange) {
         ServerWebExchangeUtils.reset(exchange);
@@ -161,7 +168,9 @@ public final class RetryingWebFluxGateway implements BeanPostProcessor {
                 .build();
     }
 
-    /** Notes what the first attempt does with the body, which can be read only once. */
+    /**
+     * Tracks whether the first attempt has consumed the request body, which can be read only once.
+     */
     private static final class WatchedRequest extends ServerHttpRequestDecorator {
         private volatile boolean isAskedFor;
         private volatile boolean isRead;

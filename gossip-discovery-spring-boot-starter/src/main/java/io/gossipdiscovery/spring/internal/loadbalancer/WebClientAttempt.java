@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Connects one attempt of a {@code WebClient} with the load balancer, through Reactor's context.
- * The balancer learns which instances to avoid, and the caller learns of a cancellation, which
+ * Links one {@code WebClient} attempt to the load balancer through Reactor's context. It tells the
+ * balancer which instances to avoid, and tells the {@link CallReporter} about a cancellation, which
  * Spring does not report.
  */
 final class WebClientAttempt {
@@ -47,7 +47,10 @@ final class WebClientAttempt {
         return tried;
     }
 
-    /** Takes note of the request for which the load balancer chooses an instance. */
+    /**
+     * Remembers the load balancer request and its reporter, so that a later cancellation can be
+     * reported.
+     */
     void chooses(Request<?> request, CallReporter reporter) {
         this.request = request;
         this.reporter = reporter;

@@ -1,18 +1,15 @@
 /**
  * Connects Spring Cloud LoadBalancer to the core's {@link io.gossipdiscovery.routing.Caller}, which
- * makes all decisions.
+ * chooses the instance for each call.
  *
  * <ul>
- *   <li>{@code InstanceLookup} is the discovery client at the start of the application's suppliers.
- *       {@code GossipLoadBalancer} lets those apply their rules, and asks the caller to choose
- *       among what they leave.
- *   <li>{@code CallReporter} tells the caller about the start and the end of each call. It runs the
- *       checks that the caller asks for with {@code ConnectionCheck}, and gives its events to
- *       {@code CallLog}.
- *   <li>Safe requests that could not connect go to another instance. The {@code Retrying} classes
- *       do that: for clients with {@code ConnectRetry}, and for gateways with {@code
- *       GatewayAttempts}.
- *   <li>{@code FailoverHeader} keeps calls from circling between sites.
+ *   <li>{@code InstanceLookup} provides the instances to the application's supplier chain. {@code
+ *       GossipLoadBalancer} runs that chain, and lets the {@code Caller} choose among the results.
+ *   <li>{@code CallReporter} records the start and the outcome of each call. It confirms connection
+ *       failures with {@code ConnectionCheck}, and logs events through {@code CallLog}.
+ *   <li>The {@code Retrying} classes retry safe requests that could not connect, using {@code
+ *       ConnectRetry} for HTTP clients and {@code GatewayAttempts} for gateways.
+ *   <li>{@code FailoverHeader} prevents calls from looping between sites.
  * </ul>
  */
 @NullMarked

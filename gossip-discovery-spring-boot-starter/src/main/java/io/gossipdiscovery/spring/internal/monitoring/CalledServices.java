@@ -13,10 +13,16 @@ import java.util.concurrent.ConcurrentHashMap;
  * no instance at the last try. Thread-safe.
  */
 public final class CalledServices {
-    /** Maximum number of names. At the limit, the one that was not tried for longest is dropped. */
+    /**
+     * Maximum number of remembered service names. At the limit, the least recently called one is
+     * dropped.
+     */
     static final int MAX_NAMES = 100;
 
-    /** Longer names are cut. A gateway may take a name from the request that it gets. */
+    /**
+     * The length to which service names are truncated, because a gateway may take them from
+     * untrusted requests.
+     */
     static final int MAX_NAME_LENGTH = 100;
 
     private static final Duration REMEMBERED = Duration.ofHours(1);
@@ -30,10 +36,16 @@ public final class CalledServices {
         NOWHERE
     }
 
-    /** The tries from {@code first} to {@code last}, which all had the same result. */
+    /**
+     * A series of attempts to call a service, from the time {@code first} to {@code last}, that all
+     * had the same lookup result.
+     */
     public record Tries(String service, Found found, Instant first, Instant last) {}
 
-    /** Records one try. Takes no lock if gossip had an instance. */
+    /**
+     * Records where a call to a service found an instance, if anywhere. Takes no lock if gossip had
+     * an instance.
+     */
     public void add(String service, Found found, Instant now) {
         if (found == Found.BY_GOSSIP && tries.isEmpty()) {
             return;
@@ -52,7 +64,10 @@ public final class CalledServices {
         }
     }
 
-    /** Returns the latest tries for each name. */
+    /**
+     * Returns the latest series of call attempts for each service, omitting those older than an
+     * hour.
+     */
     public List<Tries> list(Instant now) {
         return tries.values().stream().filter(it -> isRemembered(it, now)).toList();
     }

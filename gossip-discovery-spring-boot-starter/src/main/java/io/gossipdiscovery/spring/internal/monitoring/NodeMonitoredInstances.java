@@ -7,7 +7,10 @@ import io.gossipdiscovery.spring.spi.MonitoredInstances;
 import java.time.Instant;
 import java.util.List;
 
-/** Gives extensions the instances from which the targets for Prometheus are made. */
+/**
+ * Lists the node's instances for monitoring extensions such as Spring Boot Admin, from the same
+ * data as the Prometheus targets.
+ */
 public record NodeMonitoredInstances(GossipNode node) implements MonitoredInstances {
 
     @Override

@@ -1,4 +1,7 @@
-/** What monitoring needs beyond the callable instances: Spring Boot Admin and Prometheus. */
+/**
+ * Supplies monitoring tools with unhealthy and crashed instances, and records calls that found no
+ * instance.
+ */
 @NullMarked
 package io.gossipdiscovery.spring.internal.monitoring;
 

@@ -84,7 +84,10 @@ public final class BindMapping {
                                 .withAdvertisedPort(advertisedPort));
     }
 
-    /** Returns the wildcard if the node is to choose its address itself. */
+    /**
+     * Returns the address to advertise to other nodes, or the wildcard address if the node should
+     * detect it by itself.
+     */
     private Address advertised(InetUtilsProperties inetUtils) {
         String set = properties.advertise().address();
         if (!StringUtils.hasText(set)) {

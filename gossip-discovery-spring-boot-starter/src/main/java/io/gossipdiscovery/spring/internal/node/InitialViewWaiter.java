@@ -20,8 +20,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Lets lookups wait until a node that has just started knows what its seeds know. The time limit
- * counts once from the start of the node, however many lookups there are. Thread-safe.
+ * Makes service lookups wait until a newly started node has received the cluster's member list. The
+ * time limit runs from the start of the node, and is shared by all lookups. Thread-safe.
  */
 public final class InitialViewWaiter {
     /**
@@ -34,7 +34,7 @@ public final class InitialViewWaiter {
      */
     private static final long MIN_NANOS_WITH_PEER = TimeUnit.SECONDS.toNanos(5);
 
-    /** Maximum number of services that warnings name. Further services cause no warning. */
+    /** Maximum number of services for which a warning about a premature lookup is logged. */
     private static final int MAX_WARNINGS = 64;
 
     /** How often a waiting lookup checks whether it may continue. */
@@ -81,10 +81,11 @@ public final class InitialViewWaiter {
     }
 
     /**
-     * Waits for the first view. Also returns if the node stops or the thread is interrupted, and
-     * never blocks an event loop. If there is no view by then, logs a warning.
+     * Waits until the node has received the cluster's member list, and logs a warning if it has to
+     * return without it. It returns early if the node stops or the thread is interrupted, and never
+     * blocks an event loop.
      *
-     * @param service the service that is looked up, or null if the caller asks for all of them
+     * @param service the service that is looked up, or null for all services
      */
     public void await(@Nullable String service) {
         while (!isReady(service) && canBlock()) {
@@ -101,9 +102,9 @@ public final class InitialViewWaiter {
     }
 
     /**
-     * Returns whether a lookup would be empty while a seed has not been reached yet. The member
-     * list may then come from another node that has just started. On loopback, missing default
-     * seeds are normal.
+     * Returns whether an empty lookup result is unreliable because a seed has not been reached yet.
+     * The node may then know only peers that have also just started. This never applies on
+     * loopback, where most default seeds are unused.
      */
     private boolean isInDoubt(@Nullable String service) {
         return node.isRunning()
@@ -135,7 +136,7 @@ public final class InitialViewWaiter {
 
     private boolean isExpected() {
         boolean hasPeer = node.members().size() > 1;
-        // With a join timeout, the application expects other nodes even if it has no seed yet.
+        // If a join timeout is set, keep waiting for a peer even if the node has no seeds yet.
         boolean isComplete = node.diagnostics().hasView() && (hasPeer || joinTimeout.isZero());
         long limitNanos = Math.max(limit(joinTimeout).toNanos(), hasPeer ? MIN_NANOS_WITH_PEER : 0);
         return node.isRunning() && !isComplete && elapsed().toNanos() < limitNanos;
@@ -157,7 +158,8 @@ public final class InitialViewWaiter {
     }
 
     /**
-     * Recognizes Netty's threads by name, because libraries such as gRPC have their own copy of it.
+     * Returns whether the current thread must not block. Netty's threads are recognized by class
+     * name, because libraries such as gRPC shade Netty.
      */
     private static boolean isEventLoop() {
         return HAS_REACTOR && Schedulers.isInNonBlockingThread()

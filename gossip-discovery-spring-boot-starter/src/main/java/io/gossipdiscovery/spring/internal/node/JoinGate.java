@@ -4,11 +4,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Decides whether a starting application may become ready, although callers might not find it. A
- * rollout removes the old instances as soon as the new ones are ready.
+ * Decides whether a starting application may report readiness. If it did so before joining the
+ * cluster, a rollout would remove the old instances while callers cannot find the new ones.
  *
- * <p>A timeout cannot tell a firewall from a stale DNS answer, so only the platform's list of ready
- * nodes can hold an application back for good. This class has no clock and does no I/O.
+ * <p>A seed that does not reply delays readiness only for a limited time, because its DNS entry may
+ * be stale. Nodes that the platform lists as ready are awaited indefinitely. This class has no
+ * clock and does no I/O.
  */
 final class JoinGate {
 
@@ -16,13 +17,14 @@ final class JoinGate {
     static final Duration SEED_WAIT = Duration.ofSeconds(30);
 
     /**
-     * For this long, the answer that no node is ready may be stale. The DNS server of Kubernetes
+     * How long a DNS response without ready nodes may be out of date. The DNS server of Kubernetes
      * caches it for 30 s, and the JVM asks again only every 10 s.
      */
     static final Duration STALE_DNS = Duration.ofSeconds(35);
 
     /**
-     * What the node can find out. Each answer may need I/O, so the gate asks only if it matters.
+     * The inputs for the readiness decision. Each method may do I/O, so it is called only if its
+     * result matters.
      */
     interface Facts {
         /**
@@ -43,13 +45,17 @@ final class JoinGate {
         boolean hasUnexplainedSeed();
 
         /**
-         * Returns whether the node has instances and peers, but none has reached its address. If
-         * some peers are ready, only they count, because new nodes may share one NAT.
+         * Returns whether the node has instances and peers, but no peer has reached its advertised
+         * address. If the platform lists some peers as ready, only those count, because new nodes
+         * behind the same NAT may reach only each other.
          */
         boolean isUnreachable();
     }
 
-    /** What the ready seeds say about the other nodes. */
+    /**
+     * Whether {@code join.ready-seeds} lists other nodes as ready, and whether this node has joined
+     * one of them.
+     */
     enum ReadyNodes {
         NOT_CONFIGURED,
         NONE,
@@ -70,10 +76,10 @@ final class JoinGate {
     private Duration distrustDnsUntil;
 
     /**
-     * Creates the gate for one start.
+     * Creates the gate for one start of the application.
      *
-     * @param isAutomatic whether the gate also waits for silent seeds and for a peer to reach this
-     *     node. Otherwise, only the ready seeds count
+     * @param isAutomatic whether to also wait for unresponsive seeds, and for a peer to reach this
+     *     node. Otherwise, only {@code join.ready-seeds} can delay readiness
      * @param now the time since the start of the node
      */
     JoinGate(boolean isAutomatic, Duration now) {
@@ -101,7 +107,7 @@ final class JoinGate {
             case NONE -> {
                 if (facts.areSeedsUnknown()) {
                     distrustDnsUntil =
-                            // The two DNS names may start to resolve at different times.
+                            // The ready seeds may resolve later than the seeds.
                             now.plus(STALE_DNS);
                     yield Optional.of(Reason.NO_DNS);
                 }

@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 /** Answers the questions of a {@link JoinGate} by asking the node, DNS and the seeds. */
 record JoinGateInputs(GossipDiscovery node, List<String> readySeeds) implements JoinGate.Facts {
 
-    /** A machine of the same network refuses a connection within this time. */
+    /**
+     * The timeout for probing a seed. A machine on the same network refuses a connection within
+     * this time if nothing is listening.
+     */
     private static final Duration REFUSAL_TIMEOUT = Duration.ofMillis(250);
 
     @Override

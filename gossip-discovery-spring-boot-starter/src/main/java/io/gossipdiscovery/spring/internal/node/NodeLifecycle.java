@@ -44,7 +44,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     private final Function<NodeConfig, GossipDiscovery> starter;
     private volatile @Nullable GossipDiscovery latest;
     private volatile boolean running;
-    private volatile @Nullable InitialViewWaiter firstView;
+    private volatile @Nullable InitialViewWaiter viewWaiter;
     private volatile boolean isClosed;
 
     /**
@@ -125,7 +125,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
 
     @Override
     public Duration timeSinceStart() {
-        InitialViewWaiter view = firstView;
+        InitialViewWaiter view = viewWaiter;
         return view == null ? Duration.ZERO : view.elapsed();
     }
 
@@ -138,15 +138,15 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     }
 
     private @Nullable InitialViewWaiter startedView() {
-        if (firstView == null) {
+        if (viewWaiter == null) {
             startIfNew();
         }
-        return firstView;
+        return viewWaiter;
     }
 
     @Override
     public boolean isCatalogReady(@Nullable String service) {
-        InitialViewWaiter view = firstView;
+        InitialViewWaiter view = viewWaiter;
         return view == null ? isClosed : view.isReady(service);
     }
 
@@ -163,7 +163,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
             GossipDiscovery node = startNode();
             latest = node;
             running = true;
-            firstView = new InitialViewWaiter(node, joinTimeout);
+            viewWaiter = new InitialViewWaiter(node, joinTimeout);
         }
     }
 
@@ -209,7 +209,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
      * Returns false, so the node keeps running while Spring pauses the application context.
      * Otherwise every pause would make the node leave the cluster and join again.
      */
-    // No @Override, because Spring Framework 6 has no pause.
+    // There is no @Override, because Spring Framework 6 lacks this method.
     public boolean isPauseable() {
         return false;
     }

@@ -22,13 +22,19 @@ public final class NodeSettings {
         this.inetUtils = inetUtils;
     }
 
-    /** Returns the configuration for the first start. Not called if the application has its own. */
+    /**
+     * Returns the configuration for the first start. It is not called if the application defines
+     * its own {@link NodeConfig} bean.
+     */
     public NodeConfig first(GossipDiscoveryProperties properties) {
         isUsed = true;
         return ConfigMapping.toConfig(properties, inetUtils);
     }
 
-    /** Returns the configuration for the next start. */
+    /**
+     * Returns the configuration with which to start the node. On a restart, it is rebuilt from the
+     * current settings, unless the application has supplied its own.
+     */
     public NodeConfig next(NodeConfig first) {
         boolean isAgain = hasStarted;
         hasStarted = true;
@@ -37,7 +43,7 @@ public final class NodeSettings {
         }
         NodeConfig now =
                 ConfigMapping.toConfig(GossipDiscoveryProperties.current(environment), inetUtils);
-        BindConfig ports = first.bind(); // may be a random port, if the usual ones are taken
+        BindConfig ports = first.bind(); // Keep the ports, which may be the random fallback.
         return now.bind(now.bind().withPorts(ports.firstPort(), ports.lastPort()));
     }
 }

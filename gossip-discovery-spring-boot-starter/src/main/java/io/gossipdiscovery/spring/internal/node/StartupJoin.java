@@ -44,7 +44,10 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
      */
     private static final Duration RECHECK = Duration.ofSeconds(1);
 
-    /** A wait is logged when the node has run this long. An ordinary join is over by then. */
+    /**
+     * The time after the node's start from which a delayed readiness is logged as a warning. A
+     * normal join has finished by then.
+     */
     private static final Duration QUIET_TIME = Duration.ofSeconds(5);
 
     private final GossipNode node;
@@ -78,7 +81,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
         isOver = true;
     }
 
-    /** Returns whether the application no longer has to wait. */
+    /** Returns whether the startup wait for other nodes has finished. */
     public boolean isOver() {
         return isOver;
     }

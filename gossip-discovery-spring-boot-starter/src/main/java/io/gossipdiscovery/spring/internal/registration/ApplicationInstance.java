@@ -81,8 +81,8 @@ final class ApplicationInstance {
     static SortedMap<String, String> metadata(
             GossipDiscoveryProperties properties, Map<String, String> given) {
         SortedMap<String, String> metadata = new TreeMap<>(given);
-        // Spring Boot turns the key API_VERSION into api.version if it comes from an environment
-        // variable.
+        // Restore the key API_VERSION, which Spring Boot turns into api.version if it comes from an
+        // environment variable.
         Optional.ofNullable(given.get("api.version"))
                 .ifPresent(it -> metadata.putIfAbsent("API_VERSION", it));
         if (StringUtils.hasText(properties.region())) {

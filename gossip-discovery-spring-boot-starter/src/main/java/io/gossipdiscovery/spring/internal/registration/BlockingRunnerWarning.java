@@ -16,7 +16,10 @@ import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Warns if a runner keeps the application from becoming ready, and so from getting calls. */
+/**
+ * Warns if a long-running {@code ApplicationRunner} or {@code CommandLineRunner} keeps the
+ * application from becoming ready, and thus from getting calls.
+ */
 public final class BlockingRunnerWarning
         implements ApplicationListener<SpringApplicationEvent>, AutoCloseable {
     /** Time that the runners may take together before the warning. */

@@ -126,7 +126,7 @@ public final class GossipAutoServiceRegistration
     @Override
     public void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
         if (event.getSource() instanceof ApplicationContext source && source != context) {
-            return; // Child contexts publish their events here too.
+            return; // Ignore events that have propagated from a child context.
         }
         boolean isReady = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
         if (!isReady && isContextClosing()) {
@@ -141,9 +141,10 @@ public final class GossipAutoServiceRegistration
     }
 
     /**
-     * Returns whether the caller is closing an application context. Spring Boot then reports that
-     * the application refuses traffic, although its web server still answers. The event looks like
-     * one from the application, and the context is not marked as closed yet.
+     * Returns whether the current thread is closing an application context. Spring Boot then
+     * publishes REFUSING_TRAFFIC, although the web server still answers. Only the stack
+     * distinguishes this from an event that the application publishes, because the context is not
+     * marked as closed yet.
      */
     private static boolean isContextClosing() {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
@@ -173,8 +174,8 @@ public final class GossipAutoServiceRegistration
     }
 
     /**
-     * Sets the status that a check allows. The worst result of all checks becomes the registered
-     * status once the application is ready.
+     * Records the result of a {@link StatusCheck}. Once the application is ready, the worst result
+     * of all checks becomes its registered status.
      */
     synchronized void setCheckResult(StatusCheck check, InstanceStatus result) {
         checkResults.put(check, result);
@@ -182,8 +183,8 @@ public final class GossipAutoServiceRegistration
     }
 
     /**
-     * Registers what the settings say now. If they are invalid, logs that and keeps the former
-     * registration.
+     * Registers the application again with the current settings. If they are invalid, it logs a
+     * warning and keeps the previous registration.
      */
     synchronized void refresh() {
         if (!running) {

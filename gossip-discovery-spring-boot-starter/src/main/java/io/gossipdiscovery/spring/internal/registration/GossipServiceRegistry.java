@@ -102,7 +102,8 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
     }
 
     /**
-     * Returns why no other node would accept the addresses of an instance, or empty if they may.
+     * Returns why other nodes would reject the addresses of an instance, or empty if the addresses
+     * are acceptable.
      */
     Optional<String> forbiddenHost(Instance instance) {
         return node.running()
@@ -195,7 +196,7 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
         log.info("An operator set the status of {} to {}", key, name);
     }
 
-    /** Returns the status with this name, in any case. */
+    /** Returns the status with the given name, ignoring case. */
     private static Optional<InstanceStatus> parse(String name) {
         return Arrays.stream(InstanceStatus.values())
                 .filter(status -> status.name().equalsIgnoreCase(name.trim()))

@@ -3,11 +3,11 @@ package io.gossipdiscovery.spring.internal.registration;
 import io.gossipdiscovery.model.InstanceStatus;
 
 /**
- * Derives the status of an instance from the results of a check that runs once a second.
+ * Derives the status of an instance from a health check that runs once a second.
  *
- * <p>An instance that stops passing is {@code DRAINING} for a grace period. Callers then prefer its
- * siblings at once, but still have it as a last resort. A platform also tolerates a few failed
- * probes, so a short outage of a shared database must not take all instances away.
+ * <p>When the check starts to fail, the instance is {@code DRAINING} for a grace period. Callers
+ * then prefer other instances, but can still use this one as a last resort. A short outage of a
+ * shared database therefore does not remove all instances.
  *
  * <p>Time is counted in ticks, so a pause of the process does not use up the grace period. Not
  * thread-safe.
@@ -15,17 +15,20 @@ import io.gossipdiscovery.model.InstanceStatus;
 final class HealthStatusTracker {
 
     /**
-     * A check that takes this many seconds is given up, whatever its result, and the next one
-     * begins.
+     * The timeout of a health check in seconds. A later result is ignored, and the next check
+     * starts.
      */
     static final int TIMEOUT_SECONDS = 5;
 
-    /** The seconds after the last passed check from which the instance gets no calls at all. */
+    /**
+     * How many seconds after its last successful health check a failing instance stops getting
+     * calls altogether.
+     */
     static final int GRACE_SECONDS = 10;
 
     /**
-     * The grace period, in seconds, if health checks hang. It corresponds to five platform probes
-     * that each run into their timeout.
+     * The grace period in seconds if health checks hang instead of failing. It allows for five
+     * consecutive timeouts.
      */
     static final int HANGING_GRACE_SECONDS = 5 * TIMEOUT_SECONDS;
 

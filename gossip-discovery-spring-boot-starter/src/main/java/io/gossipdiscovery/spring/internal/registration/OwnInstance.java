@@ -25,8 +25,8 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * Describes this application as an instance, from its settings and its running web servers. Keeps
- * what the application itself has put into the metadata. Thread-safe.
+ * Builds the {@link Instance} that this application registers, from its settings and its running
+ * web servers. Metadata that the application has set at run time is preserved. Thread-safe.
  */
 public final class OwnInstance implements ApplicationListener<ContextRefreshedEvent> {
     private static final Logger log = LoggerFactory.getLogger(OwnInstance.class);
@@ -97,7 +97,10 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
         lastHost = host;
     }
 
-    /** Returns the instance as the settings describe it. Its port is 0 if it has none. */
+    /**
+     * Builds the application's instance from the settings, the web servers and the customizers. Its
+     * port is 0 if none is known.
+     */
     synchronized Instance describe(GossipRegistration main, GossipDiscoveryProperties properties) {
         Instance instance;
         if (isFromSettings) {
@@ -146,7 +149,10 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
         described = description.metadata();
     }
 
-    /** Returns the metadata of the last description, for {@link #undo}. */
+    /**
+     * Returns the metadata that was last derived from the settings, so that {@link #undo} can
+     * restore it.
+     */
     synchronized Map<String, String> described() {
         return described;
     }

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Runs a check once a second, and withholds calls from this application while it does not pass.
- * {@link HealthStatusTracker} has the rules.
+ * Runs a check once a second, and changes this application's status so that callers avoid it while
+ * the check fails. {@link HealthStatusTracker} defines the grace periods.
  */
 public abstract class StatusCheck implements SmartLifecycle {
 
@@ -54,7 +54,10 @@ public abstract class StatusCheck implements SmartLifecycle {
      */
     protected abstract Optional<InstanceStatus> check();
 
-    /** Waits for the first result, so that it is known before the application becomes ready. */
+    /**
+     * Starts the periodic check, and waits for its first result so that the status is known before
+     * the application becomes ready.
+     */
     @Override
     public synchronized void start() {
         if (run == null && prepare()) {
@@ -79,8 +82,8 @@ public abstract class StatusCheck implements SmartLifecycle {
     }
 
     /**
-     * The checks between a start and a stop. One check that hangs, for example on a stale
-     * connection, does not stop the next.
+     * The threads and state of the periodic check, from one start to the next stop. A check that
+     * hangs, for example on a stale connection, does not block later checks.
      */
     private final class Run {
         private final ExecutorService checker =

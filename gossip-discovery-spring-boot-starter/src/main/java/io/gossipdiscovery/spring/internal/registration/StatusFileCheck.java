@@ -18,8 +18,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Keeps this application on hold unless the file of {@code registration.status-file} contains
- * {@code UP}. If the file becomes unreadable, its last content still applies.
+ * Keeps this application out of service unless the file named by {@code registration.status-file}
+ * contains {@code UP}. If the file becomes unreadable, its last content still applies.
  */
 public final class StatusFileCheck extends StatusCheck {
 

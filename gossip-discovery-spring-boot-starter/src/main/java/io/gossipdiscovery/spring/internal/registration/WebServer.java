@@ -32,7 +32,7 @@ record WebServer(
                     "org.springframework.boot.web.server.AbstractConfigurableWebServerFactory",
                     WebServer.class.getClassLoader());
 
-    /** Returns what the settings say about the server of a context that is still starting. */
+    /** Predicts the web server's address from the settings, before the server has started. */
     static WebServer expected(ApplicationContext context) {
         Environment environment = context.getEnvironment();
         boolean isWeb =
@@ -42,7 +42,10 @@ record WebServer(
         return configured(environment, isWeb ? Math.max(0, port) : 0);
     }
 
-    /** Returns what {@code server.*} says about a server at this port. */
+    /**
+     * Describes a web server at the given port, taking its address and TLS setting from the {@code
+     * server.*} properties.
+     */
     static WebServer configured(Environment environment, int port) {
         Binder binder = Binder.get(environment);
         boolean hasTls =
@@ -54,7 +57,7 @@ record WebServer(
     }
 
     /**
-     * Returns the server of a context that has started it.
+     * Describes the running web server of an application context.
      *
      * @param portProperty the property in which Spring Boot has stored the port
      */
@@ -69,7 +72,8 @@ record WebServer(
         if (path == null) {
             return configured(environment, port);
         }
-        // A container does not tell its port. Other registries also take it from this setting.
+        // An external servlet container does not expose its port, so use server.port, as other
+        // registries do.
         int given = environment.getProperty("server.port", Integer.class, 0);
         return new WebServer(Math.max(0, given), null, false, path);
     }

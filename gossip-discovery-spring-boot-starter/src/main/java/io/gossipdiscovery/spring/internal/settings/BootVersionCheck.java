@@ -17,15 +17,18 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Stops the start if one of our artifacts is for another version of Spring Boot.
+ * Fails the startup if an artifact of this library is built for another version of Spring Boot.
  *
- * <p>The check is in the constructor. Spring Boot creates its listeners next, and those of a wrong
- * Spring Cloud fail with a {@link NoClassDefFoundError}. This class uses only what Spring Boot 2, 3
- * and 4 all have.
+ * <p>The check runs in the constructor, before Spring Boot creates its listeners, because the
+ * listeners of a mismatched Spring Cloud would fail with an obscure {@link NoClassDefFoundError}.
+ * This class uses only APIs that exist in Spring Boot 2, 3 and 4.
  */
 final class BootVersionCheck
         implements ApplicationContextInitializer<ConfigurableApplicationContext> {
-    /** Each artifact below has this file, which contains the artifact's name. */
+    /**
+     * A resource that contains the artifact's name. Each artifact that is specific to a Spring Boot
+     * version has one.
+     */
     private static final String ARTIFACT_FILE = "META-INF/gossip-discovery-artifact.txt";
 
     private static final Artifact STARTER =
@@ -82,7 +85,10 @@ final class BootVersionCheck
         return names;
     }
 
-    /** Has no stack trace, so that its message is the last line of the output. */
+    /**
+     * Reports a mismatched Spring Boot version. It has no stack trace, so that its message is the
+     * last line of the output.
+     */
     private static final class WrongVersionException extends RuntimeException {
         private static final long serialVersionUID = 1;
 

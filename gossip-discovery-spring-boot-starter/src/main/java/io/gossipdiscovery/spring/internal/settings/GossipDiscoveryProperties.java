@@ -121,7 +121,10 @@ public record GossipDiscoveryProperties(
                 defaults(Sync.class));
     }
 
-    /** Reads the settings as they are now. The bean has those of the application's start. */
+    /**
+     * Binds the current settings from the environment. The properties bean, in contrast, keeps the
+     * values from startup.
+     */
     public static GossipDiscoveryProperties current(Environment environment) {
         return Binder.get(environment).bindOrCreate(PREFIX, GossipDiscoveryProperties.class);
     }

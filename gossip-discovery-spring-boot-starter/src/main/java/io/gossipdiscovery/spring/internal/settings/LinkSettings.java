@@ -23,7 +23,10 @@ final class LinkSettings {
 
     private LinkSettings() {}
 
-    /** Returns the properties that only a link node has, as far as they are set. */
+    /**
+     * Returns the names of the configured properties that make this application link to other
+     * sites. The list is empty if links are disabled.
+     */
     static List<String> present(Environment environment) {
         Binder binder = Binder.get(environment);
         if (text(binder, "enabled").equalsIgnoreCase("false")) {

@@ -13,9 +13,10 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * The settings that kept an application out of another registry. They do not apply to gossip, so
- * such an application would suddenly get calls. But they are also a natural way to finish a
- * migration, so the application has to say what it means by setting the matching gossip property.
+ * Detects settings that kept an application out of another registry, such as {@code
+ * eureka.client.enabled=false}. They do not apply to gossip, so the application could get calls
+ * unexpectedly. The same settings are also used to finish a migration, so the application must
+ * state its intent by setting the matching gossip property.
  */
 public enum OldRegistryOptOutCheck {
     /** Settings that switch the whole client of a registry off. */
@@ -41,7 +42,7 @@ public enum OldRegistryOptOutCheck {
             "spring.cloud.nacos.discovery.instance-enabled",
             "spring.cloud.zookeeper.discovery.register"),
 
-    /** Settings with which an application is registered, but gets no calls until it is promoted. */
+    /** Settings that register an application, but withhold calls until an operator enables it. */
     HOLD(
             "gossip.discovery.registration.initial-status",
             "get calls at once",
@@ -50,7 +51,8 @@ public enum OldRegistryOptOutCheck {
             "spring.cloud.nacos.discovery.weight");
 
     /**
-     * The texts that Spring converts to the boolean value false, and the statuses without calls.
+     * Matches the values that opt out of getting calls: anything that Spring converts to false, a
+     * weight of zero, and statuses such as DOWN.
      */
     private static final Pattern OFF =
             Pattern.compile("false|off|no|0(\\.0*)?|starting|down|unknown");
@@ -70,10 +72,10 @@ public enum OldRegistryOptOutCheck {
     }
 
     /**
-     * Checks that none of these settings is off, unless the matching gossip property is set. If
-     * only this machine can reach the node, it logs a warning instead of failing.
+     * Fails if the application has opted out of another registry without setting the matching
+     * gossip property. If only this machine can reach the node, it logs a warning instead.
      *
-     * @throws InvalidGossipPropertyException with both choices
+     * @throws InvalidGossipPropertyException with instructions for opting in or out of gossip
      */
     public void check(Environment environment, BindConfig bind) {
         Binder binder = Binder.get(environment);

@@ -21,8 +21,8 @@ final class PropertyNameMatcher {
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}");
 
     /**
-     * Words which indicate that an unknown property below our prefix was meant to be a security
-     * setting.
+     * Words which indicate that an unknown property under {@code gossip.discovery} was meant to be
+     * a security setting.
      */
     private static final Pattern SECURITY_WORD =
             Pattern.compile(
@@ -39,7 +39,10 @@ final class PropertyNameMatcher {
 
     private final List<String> words;
 
-    /** The words after the prefix. Empty if the name has nothing that resembles our prefix. */
+    /**
+     * The words of the name after {@code gossip.discovery}. The list is empty if nothing in the
+     * name resembles that prefix.
+     */
     private final List<String> rest;
 
     private final boolean isPrefixFirst;
@@ -65,7 +68,10 @@ final class PropertyNameMatcher {
         isPrefixComplete = isNear(join(words, start, end), "gossipdiscovery", MAX_TYPOS);
     }
 
-    /** Returns the number of words at this position that stand for all or half of our prefix. */
+    /**
+     * Returns how many words at the given position resemble {@code gossip.discovery}, or just
+     * {@code gossip} or {@code discovery}. Returns 0 if none do.
+     */
     private int prefixLength(int start) {
         int best = 0;
         int fewestTypos = MAX_TYPOS + 1;
@@ -83,12 +89,18 @@ final class PropertyNameMatcher {
         return best == 0 && isHalf ? 1 : best;
     }
 
-    /** Returns a text that is the same for all spellings of a name and all elements of a list. */
+    /**
+     * Returns the name in lower case without separators and list indexes, so that all its spellings
+     * compare as equal.
+     */
     String identity() {
         return String.join("", words);
     }
 
-    /** Returns whether our prefix, or something like it, occurs anywhere before the last word. */
+    /**
+     * Returns whether {@code gossip.discovery}, or something like it, occurs in the name before its
+     * last word.
+     */
     boolean mentionsUs() {
         return !rest.isEmpty();
     }
@@ -99,7 +111,7 @@ final class PropertyNameMatcher {
     }
 
     /**
-     * Returns whether this is the name of several settings, such as {@code gossip.discovery.bind}.
+     * Returns whether the name denotes a group of settings, such as {@code gossip.discovery.bind}.
      */
     boolean isGroup() {
         String group = String.join("", rest);
@@ -147,7 +159,8 @@ final class PropertyNameMatcher {
     }
 
     /**
-     * Returns whether the name ends like that of the cluster's key, and the value looks like one.
+     * Returns whether the name ends in {@code security.key} and the value looks like an encryption
+     * key.
      */
     boolean isKey(String value) {
         return identity().endsWith("securitykey") && KEY.matcher(value).find();
@@ -167,7 +180,7 @@ final class PropertyNameMatcher {
     KnownSetting nearest(boolean onlySecurity) {
         return KnownSetting.ALL.stream()
                 .filter(it -> !onlySecurity || it.isSecurity())
-                .min(Comparator.comparingInt(it -> 2 * cost(it) + indexPenalty(it)))
+                .min(Comparator.comparingInt(it -> 2 * cost(it) + indexCost(it)))
                 .orElseThrow();
     }
 
@@ -175,7 +188,7 @@ final class PropertyNameMatcher {
      * Returns an extra cost if only one of the two names has a list index. This distinguishes
      * {@code service-name} from {@code services[0].name}.
      */
-    private int indexPenalty(KnownSetting setting) {
+    private int indexCost(KnownSetting setting) {
         boolean needsIndex = setting.path().contains("[");
         if (indexes.isEmpty()) {
             return needsIndex ? 1 : 0;
@@ -184,10 +197,9 @@ final class PropertyNameMatcher {
     }
 
     /**
-     * Returns how far a setting is from this name. An abbreviation costs as much as one wrong
-     * letter. A misspelling costs its number of wrong letters, of which a short name may have only
-     * one. Everything else costs more than {@link #MAX_TYPOS}. The cheapest of these is a correct
-     * name in the wrong group, which matches without the leading words.
+     * Returns a score for how much a known setting differs from this name, where lower is closer.
+     * An abbreviation scores 1, and a misspelling scores its number of wrong letters. Any other
+     * difference, such as a correct name in the wrong group, scores more than {@link #MAX_TYPOS}.
      */
     private int cost(KnownSetting setting) {
         List<String> written = mentionsUs() ? rest : words;

@@ -23,9 +23,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Stops the start if a security setting would have no effect, and warns of each other setting that
- * does not exist. Those do not stop the start, because applications with different versions of this
- * library often share their configuration.
+ * Fails the startup if a security setting would have no effect. Other unknown settings cause only a
+ * warning, because applications with different versions of this library often share their
+ * configuration.
  *
  * <p>Spring runs this check before it creates the application's beans, even with lazy
  * initialization. If a bean needs the node earlier, the check runs then.

@@ -94,8 +94,8 @@ record UnknownSetting(
     }
 
     /**
-     * Collects the names in the placeholders of a value, and in those of the values that they lead
-     * to.
+     * Collects the property names that a value refers to through placeholders, following references
+     * recursively.
      */
     private static void addPlaceholders(
             String value, ConfigurableEnvironment environment, Set<String> identities) {
@@ -127,7 +127,8 @@ record UnknownSetting(
             if (!(source instanceof EnumerablePropertySource<?> listed)) {
                 return Stream.empty();
             }
-            // The full name lets the build for Spring Boot 3 replace this type.
+            // The type name is fully qualified so that the Spring Boot 3 build can replace it in
+            // the source text.
             String given =
                     source instanceof org.springframework.boot.env.PropertySourceInfo info
                             ? info.getPrefix()
@@ -168,8 +169,9 @@ record UnknownSetting(
         }
 
         /**
-         * Asks Spring Boot whether it would read the setting from a source that has only this
-         * entry. So we need no copy of its rules for relaxed names.
+         * Returns whether Spring Boot would bind this property to the given setting. It tests a
+         * property source with only this entry, which avoids duplicating the rules of relaxed
+         * binding.
          */
         boolean isBoundTo(KnownSetting setting) {
             if (!name.startsWith(prefix)

@@ -12,16 +12,17 @@ import java.util.Map;
 class ServiceStateTest {
     @Test
     void aServiceIsCallableOnlyIfAnInstanceThatGetsCallsReplies() {
-        assertThat(state(called(CallStatus.SUSPECT), called(CallStatus.FROZEN)))
+        assertThat(state(called(InstanceDisplayState.SUSPECT), called(InstanceDisplayState.FROZEN)))
                 .isEqualTo("NO_REPLY");
-        assertThat(state(called(CallStatus.SUSPECT), called(CallStatus.UP))).isEqualTo("CALLABLE");
+        assertThat(state(called(InstanceDisplayState.SUSPECT), called(InstanceDisplayState.UP)))
+                .isEqualTo("CALLABLE");
     }
 
     private static String state(InstanceDescriptor... instances) {
         return ClusterDescriber.state(List.of(instances), null, null).name();
     }
 
-    private static InstanceDescriptor called(CallStatus state) {
+    private static InstanceDescriptor called(InstanceDisplayState state) {
         return new InstanceDescriptor(
                 "stock-1",
                 "10.0.0.7",

@@ -1,15 +1,16 @@
 package io.gossipdiscovery.bridge.internal.access;
 
 /**
- * The client to which a request is attributed. Each party has its own share of every limit.
+ * The identity and the permissions of an HTTP client. Clients that use the same token count as one
+ * party, and the bridge's limits are shared fairly among the parties.
  *
  * @param name identifies a token without revealing it, or is the client's IP address on a port
  *     without tokens
- * @param credential the hash of the token, or an empty string. Unlike the name, it differs between
- *     weak tokens with the same rights, and never leaves the bridge
+ * @param credential the hash of the token, or an empty string. Unlike the name, it is always unique
+ *     to the token, and it never leaves the bridge
  * @param mayRegister the services that the client may register and change
- * @param maySetTags whether its instances may have Consul tags, from which proxies create routes
- *     for any host and path
+ * @param maySetTags whether the client's instances may have Consul tags, from which proxies create
+ *     routes for any host and path
  */
 public record Party(
         String name, String credential, ServicePatterns mayRegister, boolean maySetTags) {
@@ -19,7 +20,7 @@ public record Party(
 
     static final String TOKEN_PREFIX = "token-";
 
-    /** Returns the client of a port that asks for no token. */
+    /** Returns a party with all permissions, for a client on a port that requires no token. */
     public static Party unrestricted(String address) {
         return new Party(address, "", ServicePatterns.ALL, true);
     }

@@ -33,8 +33,8 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
 /**
- * The TLS contexts of a server, from PEM files that may change. One thread reloads them, and any
- * may read them.
+ * Builds TLS contexts from PEM files that may change at run time. Only one thread may call {@link
+ * #reload}, but any thread may use the contexts.
  */
 public final class TlsFiles {
 

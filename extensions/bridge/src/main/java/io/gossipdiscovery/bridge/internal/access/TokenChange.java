@@ -5,15 +5,19 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The parties by their credentials, before and after a change of the token file. */
+/**
+ * Describes a change of the token file. Both maps go from the hash of a token to the {@link Party}
+ * with that token's permissions.
+ */
 public record TokenChange(Map<String, Party> before, Map<String, Party> after) {
 
     /**
-     * Returns whether the token of a registration has been removed, or has lost a right that the
-     * registration needs.
+     * Returns whether the token with which an instance was registered has been removed, or has lost
+     * a permission that the registration needs.
      *
-     * @param owner the name of its party, which all bridges know
-     * @param credential empty unless its client has spoken to this bridge
+     * @param owner the {@link Party#name} that is stored in the registration
+     * @param credential the hash of the token, or an empty string if the client has not contacted
+     *     this bridge
      */
     public boolean revokes(String owner, String credential, Predicate<Party> hasRights) {
         List<Party> owners =

@@ -33,7 +33,8 @@ public final class Tokens {
     private static final int STRONG_LENGTH = 16;
 
     /**
-     * What follows the token on its line. The groups are the services and the right to set tags.
+     * Matches the permissions that follow a token in the token file. Group 1 captures the service
+     * patterns, and group 2 the permission to set tags.
      */
     private static final Pattern RIGHTS =
             Pattern.compile("read|register\\s+([\\w.*-]+(?:\\s*,\\s*[\\w.*-]+)*+)(\\s+tags)?");
@@ -41,8 +42,8 @@ public final class Tokens {
     private final SecretFile file;
 
     /**
-     * The parties, keyed by the hash of their token so that lookup times reveal nothing about the
-     * tokens.
+     * The {@link Party} of each token, keyed by the token's hash so that lookup times reveal
+     * nothing about the tokens.
      */
     private volatile Map<String, Party> byHash;
 
@@ -50,9 +51,9 @@ public final class Tokens {
     private @Nullable String lastProblem;
 
     /**
-     * Reads a file.
+     * Reads the token file.
      *
-     * @throws BridgeSettingException if it cannot be read, is wrong or has no token
+     * @throws BridgeSettingException if the file is unreadable, is malformed or contains no token
      */
     public Tokens(Path file) {
         this.file =
@@ -62,7 +63,10 @@ public final class Tokens {
         byHash = parse(contents.lines().toList());
     }
 
-    /** Returns the party of a token, or null if the token is unknown. Each known token may read. */
+    /**
+     * Returns the identity and permissions that a token grants, or null if the token is unknown.
+     * Every known token grants read access.
+     */
     public @Nullable Party find(String token) {
         return byHash.get(hash(token));
     }

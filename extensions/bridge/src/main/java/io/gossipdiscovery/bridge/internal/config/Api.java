@@ -13,7 +13,8 @@ public enum Api {
     /** DNS by UDP and TCP, with Consul's names. Its usual port is 8600. */
     DNS,
     /**
-     * Only {@code /prometheus}, the targets for {@code http_sd}. The other HTTP ports have it too.
+     * Serves scrape targets for Prometheus' HTTP service discovery at {@code /prometheus}. The
+     * Eureka and Consul ports serve this path too.
      */
     PROMETHEUS;
 

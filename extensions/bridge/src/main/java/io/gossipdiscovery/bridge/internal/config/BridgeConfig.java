@@ -67,9 +67,10 @@ public final class BridgeConfig {
     }
 
     /**
-     * Serves an API. Beyond loopback, this needs {@link #withTokenFile} or {@link #withOpen}.
+     * Enables an API on the given address. Any address other than loopback also requires {@link
+     * #withTokenFile} or {@link #withOpen}.
      *
-     * @param address {@code PORT} for loopback, or {@code HOST:PORT}. Port 0 takes a free one
+     * @param address {@code PORT} for loopback, or {@code HOST:PORT}. Port 0 selects a free port
      */
     public BridgeConfig withPort(Api api, String address) {
         Map<Api, InetSocketAddress> ports = new EnumMap<>(Api.class);
@@ -113,9 +114,10 @@ public final class BridgeConfig {
     }
 
     /**
-     * Copies the instances of an old Eureka server every 5 s, for as long as it answers.
+     * Makes the bridge copy the registrations of an existing Eureka server every 5 s, for use
+     * during a migration.
      *
-     * @param servers URLs such as {@code http://user:password@eureka:8761/eureka}. The first one
+     * @param servers URLs such as {@code http://user:password@eureka:8761/eureka}. The first server
      *     that answers is used
      */
     public BridgeConfig withCopyFrom(List<URI> servers) {
@@ -129,17 +131,19 @@ public final class BridgeConfig {
     }
 
     /**
-     * Does not connect to the ports of these services to see whether they run.
+     * Turns off the TCP probes that check whether the instances of these services are still
+     * running.
      *
-     * @param services names, in which {@code *} stands for any text
+     * @param services service names, in which {@code *} stands for any text
      */
     public BridgeConfig withNoProbe(List<String> services) {
         return with(it -> it.noProbe = List.copyOf(services));
     }
 
     /**
-     * Sets the name of this cluster in Consul's API and in DNS. The default is the name of its
-     * site, or else {@code dc1}. Clients may always ask for the name of the site.
+     * Sets this cluster's datacenter name in Consul's API and in DNS. The default is the cluster's
+     * site name, or {@code dc1} if it has none. The site name is always accepted in queries as
+     * well.
      */
     public BridgeConfig withDatacenter(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
@@ -161,7 +165,7 @@ public final class BridgeConfig {
         return with(it -> it.domain = lower);
     }
 
-    /** Returns the address of each API that is on. */
+    /** Returns the listen address of each enabled API. */
     public Map<Api, InetSocketAddress> ports() {
         return values.ports;
     }
@@ -186,7 +190,10 @@ public final class BridgeConfig {
         return Optional.ofNullable(values.privateKey);
     }
 
-    /** Returns the Eureka servers of which one is copied. */
+    /**
+     * Returns the URLs of the Eureka servers to copy registrations from. The first server that
+     * answers is used.
+     */
     public List<URI> copyFrom() {
         return values.copyFrom;
     }
@@ -196,7 +203,7 @@ public final class BridgeConfig {
         return values.noProbe;
     }
 
-    /** Returns the name that {@link #withDatacenter} has set in lower case, or else {@code dc1}. */
+    /** Returns the configured datacenter name in lower case, or {@code dc1} if none is set. */
     public String datacenter() {
         return values.datacenter == null ? "dc1" : values.datacenter;
     }

@@ -4,7 +4,10 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A bridge or a link cannot start with its settings. The message names the setting and the fix. */
+/**
+ * Thrown if a setting prevents a bridge or a site link from starting. The message names the setting
+ * and the fix.
+ */
 public final class BridgeSettingException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 

@@ -28,7 +28,7 @@ public final class ListenAddress {
                 return parsed;
             }
         } catch (URISyntaxException | IllegalArgumentException e) {
-            // see below
+            // Fall through to the exception below, which explains the expected format.
         }
         throw new BridgeSettingException(
                 "{%s} is '%s'. Write a port such as %d for this machine only, or an address of this machine and a port such as 0.0.0.0:%3$d."

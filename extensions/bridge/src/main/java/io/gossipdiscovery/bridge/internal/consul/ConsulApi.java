@@ -30,15 +30,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Answers the routes of Consul's API that read services.
+ * Implements the endpoints of Consul's API that read services.
  *
- * <p>A blocking query waits only if its index is the present one. So a client that comes from
- * another bridge, or from Consul, gets an answer at once.
+ * <p>A blocking query waits only if the index that it sends equals the current index. A client that
+ * switches over from another bridge, or from Consul, therefore gets an immediate answer.
  */
 public final class ConsulApi implements RequestHandler {
     private static final Set<String> STATES = Set.of("any", "passing", "warning", "critical");
 
-    /** The first segments of the routes that Consul has. */
+    /**
+     * The path segments that can follow {@code /v1} in Consul's API, including those that the
+     * bridge does not support.
+     */
     private static final Set<String> CONSULS =
             Set.of(
                     "acl",
@@ -67,21 +70,24 @@ public final class ConsulApi implements RequestHandler {
 
     private final BridgeContext context;
     private final BooleanSupplier isReady;
-    private final ClusterJoinCheck search;
+    private final ClusterJoinCheck joinCheck;
     private final Datacenters datacenters;
     private final SnapshotCache snapshots =
             new SnapshotCache(System.currentTimeMillis(), ThreadLocalRandom.current().nextInt());
 
-    /** The blocking queries by the name of their snapshot. Each has a connection of its own. */
+    /**
+     * The pending blocking queries, keyed by the name under which {@link SnapshotCache} stores the
+     * data that they watch. Each query occupies a connection, which limits their number.
+     */
     private final Map<String, Set<CompletableFuture<Boolean>>> waiting = new HashMap<>();
 
     /**
      * Describes how one read endpoint of Consul's API is answered.
      *
-     * @param snapshot the name of a service, or {@link SnapshotCache#ALL}
-     * @param parameters those that only this route has
-     * @param canWait whether Consul has blocking queries for it
-     * @param body writes the instances that match the parameters
+     * @param snapshot the name of the service to read, or {@link SnapshotCache#ALL}
+     * @param parameters the query parameters that are specific to this endpoint
+     * @param canWait whether the endpoint supports blocking queries
+     * @param body renders the matching instances as JSON
      */
     private record Read(
             String snapshot,
@@ -92,7 +98,7 @@ public final class ConsulApi implements RequestHandler {
     public ConsulApi(BridgeContext context, BooleanSupplier isReady) {
         this.context = context;
         this.isReady = isReady;
-        search = new ClusterJoinCheck(context.node());
+        joinCheck = new ClusterJoinCheck(context.node());
         datacenters = new Datacenters(context.config());
     }
 
@@ -100,7 +106,10 @@ public final class ConsulApi implements RequestHandler {
         return new ConsulJson(datacenters.own());
     }
 
-    /** Begins to answer the blocking queries whose services change. */
+    /**
+     * Starts watching the catalog, so that a blocking query is answered as soon as its service
+     * changes.
+     */
     public Subscription watch() {
         return context.node().watch(context.node()::catalog, any -> update(), context.loop());
     }
@@ -143,7 +152,8 @@ public final class ConsulApi implements RequestHandler {
     }
 
     /**
-     * Returns a future that tells whether the snapshot has changed before the query's time ends.
+     * Returns a future that completes with true when the named snapshot changes, or with false when
+     * the query's wait time has elapsed.
      */
     private CompletableFuture<Boolean> change(String snapshot, ConsulQuery query) {
         CompletableFuture<Boolean> change = new CompletableFuture<>();
@@ -170,7 +180,7 @@ public final class ConsulApi implements RequestHandler {
     private Response answer(List<String> path, Read read, ConsulQuery query) {
         requireReady();
         IndexedSnapshot snapshot = snapshots.get(query.snapshot(read.snapshot));
-        if (!search.isOver() && read.canWait && snapshot.entries.isEmpty()) {
+        if (!joinCheck.isOver() && read.canWait && snapshot.entries.isEmpty()) {
             throw new HttpStatusException(
                     503, "This bridge has not found its cluster yet. See its log.");
         }

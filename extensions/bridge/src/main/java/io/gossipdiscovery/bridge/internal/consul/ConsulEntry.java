@@ -19,9 +19,9 @@ import java.util.UUID;
 /**
  * An instance as Consul's clients see it.
  *
- * @param service the name of the service, in the same case for all its instances
- * @param site empty if the instance runs in this one
- * @param leftOut why the instance gets no calls, or null if it gets some
+ * @param service the service name, with the same capitalization for all its instances
+ * @param site the remote site in which the instance runs, or empty for a local instance
+ * @param leftOut why routing excludes the instance from calls, or null if it does not
  */
 record ConsulEntry(
         String service,
@@ -30,8 +30,9 @@ record ConsulEntry(
         Optional<String> site,
         Route.@Nullable Reason leftOut) {
     /**
-     * Returns the instances that get calls, and then the others on live nodes. Leaves out the
-     * remote ones that get none, because some clients call critical instances.
+     * Returns the entries of a service: first the instances that receive calls, and then the
+     * excluded instances whose nodes are not dead. Instances of other sites are listed only while
+     * they receive calls, because some clients ignore the "critical" health status.
      */
     static List<ConsulEntry> list(String service, Route route, ServiceAliases tags) {
         // Make the ids unique. A restarted process can be listed together with its predecessor, and
@@ -58,7 +59,10 @@ record ConsulEntry(
                 leftOut);
     }
 
-    /** Returns the entry as the datacenter of its site lists it. */
+    /**
+     * Returns a copy whose service name has no site suffix, for example {@code orders} instead of
+     * {@code orders--west}.
+     */
     ConsulEntry withoutSite() {
         return new ConsulEntry(instance.service(), instance, tags, site, leftOut);
     }
@@ -81,7 +85,10 @@ record ConsulEntry(
         }
     }
 
-    /** Returns the name of Consul's node, which some gateways call as a host. */
+    /**
+     * Returns the Consul node name. It is the instance's host, because some gateways connect to the
+     * node name.
+     */
     String node() {
         return instance.host();
     }

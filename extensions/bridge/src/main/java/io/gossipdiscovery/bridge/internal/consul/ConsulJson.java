@@ -78,7 +78,7 @@ record ConsulJson(String datacenter) {
                                 !ConsulTags.isTag(it.getKey())
                                         && !it.getKey().equals(Instances.EUREKA_METADATA))
                 .forEach(it -> json.addProperty(it.getKey(), it.getValue()));
-        json.addProperty("secure", Boolean.toString(instance.secure())); // Spring reads this
+        json.addProperty("secure", Boolean.toString(instance.secure())); // for Spring Cloud Consul
         return json;
     }
 
@@ -112,7 +112,10 @@ record ConsulJson(String datacenter) {
         return json;
     }
 
-    /** Returns {@code agent/services}: all instances by id, which is extended if it repeats. */
+    /**
+     * Builds the response of {@code agent/services}, which has all instances keyed by id. A
+     * duplicate id is prefixed with the node and service names.
+     */
     JsonObject byId(List<ConsulEntry> entries) {
         JsonObject json = new JsonObject();
         for (ConsulEntry entry : entries) {
@@ -123,7 +126,7 @@ record ConsulJson(String datacenter) {
         return json;
     }
 
-    /** Returns {@code agent/self}. */
+    /** Builds the response of Consul's {@code agent/self} endpoint. */
     JsonObject self(String name) {
         JsonObject config = new JsonObject();
         config.addProperty("Datacenter", datacenter);

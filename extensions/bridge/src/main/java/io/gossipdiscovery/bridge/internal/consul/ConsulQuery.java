@@ -17,24 +17,28 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The parameters of a request.
+ * The query parameters of a request to Consul's API.
  *
- * @param index the index of the client's last answer, or 0
- * @param maxWait how long the answer may wait for another index
- * @param tags in lower case. An instance needs all of them
- * @param site the only site to list. Empty for the instances that get calls, wherever they run
+ * @param index the {@code X-Consul-Index} of the client's last response, or 0
+ * @param maxWait how long a blocking query may wait for a change
+ * @param tags the tags, in lower case, that an instance must all have
+ * @param site the site that the {@code dc} parameter selects, or an empty string to list the
+ *     instances that receive calls, in whichever site they run
  */
 record ConsulQuery(
         long index, Duration maxWait, Set<String> tags, boolean onlyPassing, String site) {
     private static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
 
-    /** Maximum time that an answer waits, as in Consul. A longer time is cut. */
+    /**
+     * The maximum wait time of a blocking query, as in Consul. Longer requested times are reduced
+     * to this value.
+     */
     private static final Duration MAX_WAIT = Duration.ofMinutes(10);
 
     /**
-     * The parameters with which Consul would list fewer or other instances. Ignoring them would
-     * send calls to instances that the client has excluded. All other unknown parameters are
-     * ignored.
+     * Consul's filtering parameters, which the bridge rejects because it does not implement them.
+     * Ignoring them would send calls to instances that the client has excluded. All other unknown
+     * parameters are ignored.
      */
     private static final Set<String> UNSUPPORTED =
             Set.of("filter", "node-meta", "ns", "partition", "peer", "sameness-group");
@@ -81,7 +85,10 @@ record ConsulQuery(
         return first;
     }
 
-    /** Returns the name of the snapshot that has a service, or all services, in the asked site. */
+    /**
+     * Returns the {@link SnapshotCache} key for a service name, adding the site suffix if the query
+     * selects a site.
+     */
     String snapshot(String name) {
         return site.isEmpty() ? name : ServiceName.inSite(name, site);
     }

@@ -12,7 +12,7 @@ import java.util.function.Function;
  * responses for them.
  */
 final class IndexedSnapshot {
-    /** Maximum number of kept answers. At the limit, the least recently used one is dropped. */
+    /** Maximum number of cached responses. At the limit, the least recently used one is dropped. */
     private static final int MAX_ANSWERS = 4;
 
     final long index;

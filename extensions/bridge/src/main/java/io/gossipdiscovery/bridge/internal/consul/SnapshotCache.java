@@ -22,11 +22,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Gives each service an index that grows when the service changes.
+ * Caches the instances of each service together with a Consul index, which increases whenever the
+ * service changes.
  *
- * <p>An index is the time in milliseconds, followed by ten bits that differ between bridges. So it
- * also grows across a restart, and a client that comes from another bridge does not wait with an
- * outdated list. It stays below 2^53, the limit of JavaScript's numbers.
+ * <p>An index is the time in milliseconds, followed by ten bits that each bridge chooses at random.
+ * It therefore keeps increasing across restarts, and the index of another bridge is unlikely to be
+ * mistaken for the current one. It stays below 2^53, so JavaScript can represent it exactly.
  */
 final class SnapshotCache {
     /**
@@ -56,7 +57,10 @@ final class SnapshotCache {
     private final ServiceAliases tags = new ServiceAliases(ConsulTags::of);
     private final Map<String, IndexedSnapshot> lists = new HashMap<>();
 
-    /** The indexes of ended services, and of the snapshots of all services. */
+    /**
+     * The latest Consul index of each removed service and of each list of all services, keyed by
+     * name.
+     */
     private final Map<String, Long> ended = new LruMap<>(MAX_ENDED);
 
     private final long firstIndex;
@@ -70,9 +74,9 @@ final class SnapshotCache {
     }
 
     /**
-     * Reads a catalog, and returns the names whose index has grown.
+     * Updates the cache from a catalog, and returns the names of the snapshots that have changed.
      *
-     * @param home the name of this site
+     * @param home the name of the local site
      */
     Set<String> update(Catalog catalog, Optional<String> home, long nowMillis) {
         if (catalog.version() == catalogVersion) {
@@ -116,8 +120,8 @@ final class SnapshotCache {
     }
 
     /**
-     * Returns every name that a client can look up, including unlisted imports and names with the
-     * local site as their suffix.
+     * Returns every service name that a client can look up. This includes names with a site suffix,
+     * such as {@code orders--west}, that {@link Catalog#services} omits.
      */
     private List<Source> sources(Catalog catalog, Optional<String> home) {
         List<Source> all = new ArrayList<>();
@@ -155,7 +159,10 @@ final class SnapshotCache {
         return new Service(source.route, new IndexedSnapshot(index, entries), source.lists);
     }
 
-    /** Returns the snapshot of a name in lower case, or of {@link #ALL}. */
+    /**
+     * Returns the snapshot of the service with the given lower-case name, or of all services for
+     * {@link #ALL}.
+     */
     IndexedSnapshot get(String name) {
         Service service = services.get(name);
         IndexedSnapshot known = service == null ? lists.get(name) : service.snapshot;

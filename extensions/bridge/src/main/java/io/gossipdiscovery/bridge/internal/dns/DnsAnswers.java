@@ -50,12 +50,16 @@ public final class DnsAnswers {
     /** The size of an answer by UDP that every client accepts. */
     private static final int MIN_BYTES = 512;
 
-    /** The bytes of a record before its data, if its name points to an earlier one. */
+    /**
+     * The size in bytes of a DNS record without its data, assuming that its name is compressed to a
+     * pointer.
+     */
     private static final int RECORD_BYTES = 12;
 
     /**
-     * The SRV weight of a single instance when it is listed together with an ingress. HAProxy
-     * divides weights by this number.
+     * The SRV weight of one instance in a response that also lists an ingress, whose weight is a
+     * multiple because it fronts several instances. The value is 256 because HAProxy divides SRV
+     * weights by 256.
      */
     private static final int WEIGHT_UNIT = 256;
 
@@ -73,7 +77,7 @@ public final class DnsAnswers {
          * makes a real client retry over TCP.
          */
         UDP_RATE_LIMITED(0),
-        /** The size that HAProxy's usual configuration for Consul asks for. */
+        /** UDP from the same machine. The size matches HAProxy's usual configuration for Consul. */
         UDP_ON_LOOPBACK(8192),
         TCP(65_535);
 
@@ -86,7 +90,7 @@ public final class DnsAnswers {
 
     private final BridgeContext context;
     private final BooleanSupplier isReady;
-    private final ClusterJoinCheck search;
+    private final ClusterJoinCheck joinCheck;
     private final DnsZone zone;
     private final HostAddresses hosts;
     private final Name domain;
@@ -98,7 +102,7 @@ public final class DnsAnswers {
                         name -> AllowedAddresses.of(name, context.node().self().address()).get(0));
         this.context = context;
         this.isReady = isReady;
-        search = new ClusterJoinCheck(context.node());
+        joinCheck = new ClusterJoinCheck(context.node());
         zone = new DnsZone(context.node(), context.config());
         domain = Name.fromConstantString(context.config().domain() + ".");
         soa =
@@ -136,7 +140,10 @@ public final class DnsAnswers {
         };
     }
 
-    /** Returns the answer, or null if the packet is too short or is an answer itself. */
+    /**
+     * Returns the response to a DNS query, or null if the packet is too short or is itself a
+     * response.
+     */
     public byte @Nullable [] answer(byte[] packet, Transport transport) {
         Header header = header(packet);
         if (header == null || header.getFlag(Flags.QR)) {
@@ -161,7 +168,8 @@ public final class DnsAnswers {
         OPTRecord edns = query.getOPT();
         int maxBytes = maxBytes(edns, transport);
         if (edns != null) {
-            // Version 0 is the only one. The upper bits of BADVERS are in this record (RFC 6891).
+            // Answer any EDNS version other than 0 with the error BADVERS, whose upper bits go into
+            // the OPT record (RFC 6891).
             int upperBits = edns.getVersion() == 0 ? 0 : Rcode.BADVERS >> 4;
             answer.addRecord(
                     new OPTRecord(Transport.UDP.maxBytes, upperBits, 0), Section.ADDITIONAL);
@@ -184,7 +192,10 @@ public final class DnsAnswers {
         }
     }
 
-    /** Returns null unless the packet has one question, and no other record than that of EDNS. */
+    /**
+     * Parses a query. Returns null unless it has exactly one question and no records other than an
+     * optional EDNS record.
+     */
     private static @Nullable Message parse(Header header, byte[] packet) {
         int additional = header.getCount(Section.ADDITIONAL);
         if (header.getOpcode() != Opcode.QUERY
@@ -226,13 +237,13 @@ public final class DnsAnswers {
             return Rcode.SERVFAIL;
         }
         DnsZone.Found found = zone.find(labels(name));
-        if (!search.isOver() && found == DnsZone.Nothing.UNKNOWN) {
+        if (!joinCheck.isOver() && found == DnsZone.Nothing.UNKNOWN) {
             return Rcode.SERVFAIL;
         }
         if (found instanceof DnsZone.Instances instances) {
             Map<InetSocketAddress, Integer> addresses = addresses(instances.all());
             if (addresses.isEmpty()) {
-                return Rcode.SERVFAIL; // no host name has an address yet
+                return Rcode.SERVFAIL; // None of the host names has been resolved yet.
             }
             addInstances(answer, addresses, maxBytes);
         } else if (found instanceof DnsZone.Address it && isAsked(type, it.address())) {
@@ -258,7 +269,10 @@ public final class DnsAnswers {
         return labels;
     }
 
-    /** Returns the known addresses in random order, and for how many instances each stands. */
+    /**
+     * Maps each resolved address to the number of instances behind it, in random order. The number
+     * exceeds 1 only for the ingress of another site.
+     */
     private Map<InetSocketAddress, Integer> addresses(List<Instance> instances) {
         long now = System.nanoTime();
         List<Instance> shuffled = new ArrayList<>(instances);

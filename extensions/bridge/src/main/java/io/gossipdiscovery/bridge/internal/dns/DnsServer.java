@@ -58,12 +58,13 @@ public final class DnsServer {
     private static final int MAX_ATTEMPTS = 20;
 
     /**
-     * The limits of TCP.
+     * The limits for DNS over TCP.
      *
-     * @param connections at the limit, the address with the most connections loses its oldest one
-     * @param unsentBytes bytes of answers that clients have not read. Above the limit, the address
-     *     with the most bytes loses a connection
-     * @param idleTime time for the next complete query. Then the connection is closed
+     * @param connections the maximum number of connections. At the limit, the client with the most
+     *     connections loses its oldest one
+     * @param unsentBytes the maximum total size of unread responses. Above the limit, the client
+     *     with the most unread bytes loses a connection
+     * @param idleTime how long a connection may go without a complete query before it is closed
      */
     public record Limits(int connections, long unsentBytes, Duration idleTime) {
         public static final Limits STANDARD = new Limits(512, 4 << 20, Duration.ofSeconds(30));
@@ -82,7 +83,10 @@ public final class DnsServer {
      */
     private final RateLimit workNanos = new RateLimit(250_000_000, 1_000_000_000);
 
-    /** Limits the bytes by which UDP answers exceed their queries, whose sender may be forged. */
+    /**
+     * Limits, for each client address, by how many bytes UDP responses may exceed the queries. This
+     * curbs amplification attacks with a forged sender address.
+     */
     private final RateLimit amplifiedBytes = new RateLimit(32 << 10, 128 << 10);
 
     public DnsServer(BridgeContext context, DnsAnswers answers, Limits limits) {
@@ -93,7 +97,10 @@ public final class DnsServer {
         unsentBytes = new FairLimit<>(limits.unsentBytes, this::drop);
     }
 
-    /** Opens both ports and returns their address. Do not call it on the event loop. */
+    /**
+     * Opens the UDP and TCP ports and returns their common address. Must not be called on the event
+     * loop.
+     */
     @SuppressWarnings("deprecation") // Netty 4.1 lacks the new name of an option
     public InetSocketAddress listen(InetSocketAddress address) {
         for (int attempt = 1; ; attempt++) {
@@ -157,7 +164,10 @@ public final class DnsServer {
                 : Transport.UDP;
     }
 
-    /** Returns null if the query gets no answer. */
+    /**
+     * Returns the response to a query, or null if the query is dropped because it is invalid or the
+     * client has exceeded its rate limit.
+     */
     private byte @Nullable [] answer(InetAddress client, ByteBuf query, Transport transport) {
         // Account for UDP and TCP separately, so that spoofed UDP packets cannot use up their
         // victim's TCP allowance.

@@ -22,8 +22,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Finds what a name below the domain stands for. The names are those of Consul, and each may end
- * with the datacenter:
+ * Resolves the DNS names in the bridge's domain. They follow Consul's scheme:
  *
  * <pre>
  * [TAG.]SERVICE.service
@@ -32,7 +31,8 @@ import java.util.regex.Pattern;
  * HEX.addr
  * </pre>
  *
- * <p>A name with a datacenter has only the instances of that site. Not thread-safe.
+ * <p>Each name may be followed by a datacenter, which restricts the result to that site. Not
+ * thread-safe.
  */
 final class DnsZone {
     private static final Pattern HEX = Pattern.compile("[0-9a-f]{8}|[0-9a-f]{32}");
@@ -57,7 +57,7 @@ final class DnsZone {
     /** The result of looking up a DNS name. */
     sealed interface Found {}
 
-    /** The instances that get calls. Not empty. */
+    /** The result for a service name: its callable instances, of which there is at least one. */
     record Instances(List<Instance> all) implements Found {}
 
     /** The target of an SRV record. */
@@ -90,9 +90,13 @@ final class DnsZone {
         };
     }
 
-    /** Returns null if the last label is no datacenter. */
+    /**
+     * Returns the site that the last label of a DNS name selects, or null if that label is not a
+     * known datacenter.
+     */
     private @Nullable String siteAtEnd(List<String> labels) {
-        // The datacenter itself may be called "service" or "addr".
+        // Recognize a datacenter by its position, because it may itself be named "service" or
+        // "addr".
         return labels.size() == 1
                         || labels.size() > 1 && KIND.matcher(last(front(labels))).matches()
                 ? datacenters.siteOf(last(labels))
@@ -122,7 +126,8 @@ final class DnsZone {
                     instances(tag.equals("tcp") ? "" : tag, service.substring(1), site);
             return all.isEmpty() ? Nothing.UNKNOWN : new Instances(all);
         }
-        // Both a tag and a service may have dots. The longest name of a service wins.
+        // Both a tag and a service name may contain dots, so try every split, starting with the
+        // longest service name.
         boolean isParent = false;
         for (int i = 0; i < labels.size(); i++) {
             String tag = String.join(".", labels.subList(0, i));

@@ -22,8 +22,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Knows one address for the host of each instance. Looks names up in the background, because a
- * proxy that asks only the bridge could not follow a CNAME. Used on the event loop.
+ * Resolves the host names of instances in the background, and caches one IP address for each. DNS
+ * responses need addresses, because a proxy that queries only the bridge could not follow a CNAME.
+ * Used on the event loop.
  */
 final class HostAddresses implements AutoCloseable {
     /** Minimum time between two lookups of a name. The JVM has a cache, too. */
@@ -33,8 +34,8 @@ final class HostAddresses implements AutoCloseable {
     private static final int MAX_THREADS = 16;
 
     /**
-     * Maximum number of concurrent DNS lookups for one party, so that its hanging lookups cannot
-     * occupy all threads.
+     * Maximum number of concurrent DNS lookups for the instances of one client or site link, so
+     * that its hanging lookups cannot occupy all threads.
      */
     private static final int MAX_PER_PARTY = 4;
 
@@ -57,7 +58,7 @@ final class HostAddresses implements AutoCloseable {
                     new DefaultThreadFactory("gossip-bridge-names", true),
                     new ThreadPoolExecutor.DiscardPolicy());
 
-    /** The lookups of one party. Thread-safe. */
+    /** The pending DNS lookups for the instances of one client or site link. Thread-safe. */
     private final class PartyQueue {
         private final Deque<Host> waiting = new ArrayDeque<>();
         private int workers;
@@ -81,7 +82,10 @@ final class HostAddresses implements AutoCloseable {
             return waiting.poll();
         }
 
-        /** Drops the waiting lookups of all other hosts, and returns whether the queue is idle. */
+        /**
+         * Drops the pending lookups of hosts that are not among the given names, and returns
+         * whether the queue is idle.
+         */
         synchronized boolean retain(Set<String> names) {
             waiting.removeIf(it -> !names.contains(it.name));
             return workers == 0;
@@ -148,7 +152,7 @@ final class HostAddresses implements AutoCloseable {
                 .forEach(it -> get(it, nowNanos));
     }
 
-    /** Ends the threads. Any thread may call it. */
+    /** Stops the lookup threads. May be called from any thread. */
     @Override
     public void close() {
         threads.shutdownNow();

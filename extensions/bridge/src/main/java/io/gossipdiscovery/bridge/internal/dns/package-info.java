@@ -1,4 +1,4 @@
-/** DNS with Consul's names. */
+/** The bridge's DNS server, which uses Consul's naming scheme. */
 @NullMarked
 package io.gossipdiscovery.bridge.internal.dns;
 

@@ -11,7 +11,7 @@ import javax.xml.stream.XMLStreamWriter;
 
 /** Writes one document as JSON or as XML, in the forms of Eureka's server. */
 interface DocumentWriter {
-    /** Begins an object. In a list, it has the name of the list. */
+    /** Begins an object. For an element of a list, pass the name of the list. */
     void begin(String name) throws IOException, XMLStreamException;
 
     void end() throws IOException, XMLStreamException;
@@ -35,7 +35,10 @@ interface DocumentWriter {
     final class Json implements DocumentWriter {
         private final JsonWriter out;
 
-        /** One bit for each open object or list, the innermost last: 1 for a list. */
+        /**
+         * A stack of the open JSON containers, with one bit each: 1 for a list and 0 for an object.
+         * The lowest bit is the innermost container.
+         */
         private int open;
 
         Json(Writer writer) throws IOException {
@@ -103,7 +106,10 @@ interface DocumentWriter {
             out = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(writer);
         }
 
-        /** Makes a valid name of any key of the metadata, as Eureka's library XStream does. */
+        /**
+         * Escapes a metadata key to form a valid XML element name, in the same way as XStream,
+         * which Eureka uses.
+         */
         static String name(String key) {
             StringBuilder name = new StringBuilder();
             for (char c : key.toCharArray()) {

@@ -56,16 +56,16 @@ public final class EurekaApi implements RequestHandler {
     private final RefusalLog refusals = new RefusalLog();
     private final BridgeContext context;
     private final GossipDiscovery node;
-    private final ReadinessTracker startup;
+    private final ReadinessTracker readiness;
     private final HostNameCache names;
     private final ClientPortMonitor portMonitor;
     private final Registry registry;
-    private final EurekaResponseCache listing;
+    private final EurekaResponseCache responses;
     private final DoubleRegistrationWarnings doubleRegistrations;
 
-    public EurekaApi(BridgeContext context, ReadinessTracker startup) {
+    public EurekaApi(BridgeContext context, ReadinessTracker readiness) {
         this.context = context;
-        this.startup = startup;
+        this.readiness = readiness;
         node = context.node();
         names = new HostNameCache(node.self().address());
         portMonitor =
@@ -76,27 +76,29 @@ public final class EurekaApi implements RequestHandler {
                         Scheduler.of(context.loop()),
                         new SocketConnector(context.loop(), names));
         registry = portMonitor.registry();
-        listing = new EurekaResponseCache(node, names);
+        responses = new EurekaResponseCache(node, names);
         doubleRegistrations = new DoubleRegistrationWarnings(node);
     }
 
     /**
-     * Starts the timers, watchers and threads. The result ends those outside the event loop.
+     * Starts the timers, catalog watchers and background threads. Closing the returned subscription
+     * stops the watchers and threads; the timers stop with the event loop.
      *
-     * @param access lets the copy of an old server warn of clients that no token would admit
+     * @param access used to warn about registrations copied from a Eureka server that no token
+     *     would permit
      */
     public Subscription start(AccessCheck access) {
         List<Subscription> parts = new ArrayList<>();
         parts.add(names::close);
         parts.add(node.watch(node::catalog, any -> registry.catalogChanged(), context.loop()));
-        parts.add(node.watch(node::catalog, listing::remember, context.loop()));
-        parts.add(startup.compareWithOtherBridges());
+        parts.add(node.watch(node::catalog, responses::remember, context.loop()));
+        parts.add(readiness.compareWithOtherBridges());
         if (!context.config().copyFrom().isEmpty()) {
             parts.add(
                     new EurekaServerCopier(
                                     context,
                                     registry,
-                                    startup,
+                                    readiness,
                                     doubleRegistrations,
                                     access::mayAnyoneRegister)
                             .start());
@@ -114,10 +116,13 @@ public final class EurekaApi implements RequestHandler {
         registry.tick(System.nanoTime());
         node.held().announce(ProblemKind.BRIDGE_SELF_PRESERVATION, registry.suspicion());
         node.held().announce(ProblemKind.BRIDGE_FULL, registry.fullParty().map(FULL::formatted));
-        listing.refresh();
+        responses.refresh();
     }
 
-    /** Ends the registrations that the token file no longer permits. Call it on the event loop. */
+    /**
+     * Removes the registrations that the token file no longer permits. Must be called on the event
+     * loop.
+     */
     public void revoke(TokenChange change) {
         int count =
                 registry.revoke(
@@ -186,24 +191,25 @@ public final class EurekaApi implements RequestHandler {
             // the leases forever.
             return Response.empty(204);
         }
-        startup.checkReady();
+        readiness.checkReady();
         EurekaResponseWriter format = EurekaResponseWriter.of(request);
         String name = path.size() > 1 ? path.get(1) : "";
         String service = NameSanitizer.service(name);
         return switch (path.isEmpty() ? "" : path.get(0) + "/" + (path.size() - 1)) {
-            case "apps/0" -> listing.all(format);
+            case "apps/0" -> responses.all(format);
             case "apps/1" ->
                     name.equals("delta")
-                            ? listing.delta(format)
-                            : listing.application(service, format);
+                            ? responses.delta(format)
+                            : responses.application(service, format);
             case "apps/2" -> {
                 Instance.Key key = NameSanitizer.key(name, path.get(2));
-                EurekaRegistration listed = listing.instance(service, key.id());
+                EurekaRegistration listed = responses.instance(service, key.id());
                 yield instance(listed != null ? listed : registry.findUnlisted(key), format);
             }
-            case "instances/1" -> instance(listing.instance(null, NameSanitizer.id(name)), format);
-            case "vips/1" -> listing.vip(EurekaField.VIP, name, format);
-            case "svips/1" -> listing.vip(EurekaField.SECURE_VIP, name, format);
+            case "instances/1" ->
+                    instance(responses.instance(null, NameSanitizer.id(name)), format);
+            case "vips/1" -> responses.vip(EurekaField.VIP, name, format);
+            case "svips/1" -> responses.vip(EurekaField.SECURE_VIP, name, format);
             default -> throw unknownPath();
         };
     }
@@ -339,8 +345,9 @@ public final class EurekaApi implements RequestHandler {
         if (known == null) {
             return notRegistered(key);
         }
-        // Only the application's own Eureka client sends this parameter, and that application also
-        // updates its status in gossip.
+        // Refuse to change the status of an application that is also a cluster member, unless the
+        // request has lastDirtyTimestamp. Only the application's own Eureka client sends that
+        // parameter, and the application then updates its gossip status too.
         if (registry.findMember(key) != null && request.parameter("lastDirtyTimestamp") == null) {
             throw belongsToMember();
         }

@@ -38,7 +38,9 @@ import java.util.function.Supplier;
 
 /** Answers Eureka's read requests, and caches the responses until the catalog changes. */
 final class EurekaResponseCache {
-    /** Maximum size of the kept answers. At the limit, all are dropped. */
+    /**
+     * Maximum total size in bytes of the cached responses. Above the limit, the cache is cleared.
+     */
     private static final int MAX_KEPT_BYTES = 8 << 20;
 
     /**
@@ -86,8 +88,8 @@ final class EurekaResponseCache {
     }
 
     /**
-     * Updates the VIP addresses that imported instances inherit. Must be called after each change
-     * of the catalog.
+     * Records the VIP addresses of the local instances, so that instances from other sites can be
+     * listed under the same addresses. Must be called after each change of the catalog.
      */
     void remember(Catalog latest) {
         vips.values().forEach(it -> it.update(latest));
@@ -99,10 +101,10 @@ final class EurekaResponseCache {
     }
 
     /**
-     * Answers with the recent changes, and a hash that cannot match. So a client that checks the
-     * hash also fetches the whole list. Eureka's own hash only counts statuses, and would not show
-     * that an instance was replaced. Python's client skips a delta that it has seen, so the hash
-     * changes with the contents.
+     * Answers a delta request with the recent changes and a hash that deliberately never matches,
+     * which makes clients that verify it fetch the full list. Eureka's own hash only counts
+     * statuses, so it would not reveal a replaced instance. The hash still changes with the
+     * contents, because the Python client skips a delta whose hash it has seen.
      */
     Response delta(EurekaResponseWriter format) {
         refresh();
@@ -157,7 +159,10 @@ final class EurekaResponseCache {
                 });
     }
 
-    /** Returns an instance of one service, or of any if that is null. */
+    /**
+     * Returns the instance with the given id, or null if there is none. If {@code service} is null,
+     * all services are searched.
+     */
     @Nullable EurekaRegistration instance(@Nullable String service, String id) {
         Catalog latest = node.catalog();
         for (String name : service == null ? latest.services() : List.of(service)) {
@@ -242,9 +247,10 @@ final class EurekaResponseCache {
     }
 
     /**
-     * Returns the instances that get calls as UP, and the other live ones with another status. A
-     * member whose gossip has failed stays UP while it answers, and so does a client without a
-     * port, because Eureka would list them so.
+     * Returns the instances of a service with the status that Eureka clients should see. Callable
+     * instances are UP, and other live instances get a different status. As in Eureka, two more
+     * kinds stay UP: a client without a port, and an instance whose port still answers although its
+     * node no longer gossips.
      */
     private List<Listed> listed(Catalog from, String service) {
         remember(from);
@@ -294,8 +300,8 @@ final class EurekaResponseCache {
         if (entry.site().isEmpty()) {
             return it;
         }
-        // Replace the VIP addresses of an imported instance. With its original ones, it would get
-        // calls that are meant for local instances.
+        // Replace the VIP addresses of an instance from another site. With its original addresses,
+        // it would get calls that are meant for local instances.
         EurekaRegistration remote = it;
         for (Map.Entry<EurekaField, ServiceAliases> field : vips.entrySet()) {
             List<String> inherited = field.getValue().of(service, entry);
@@ -323,7 +329,8 @@ final class EurekaResponseCache {
         if (EurekaRegistration.isMarked(entry)) {
             return it;
         }
-        // Some clients drop an instance whose ipAddr is a name.
+        // Resolve the host to an IP address, because some clients drop an instance whose ipAddr is
+        // a host name.
         InetAddress address = names.address(entry.instance().host());
         return address == null ? it : it.with(EurekaField.IP, NetUtil.toAddressString(address));
     }

@@ -44,7 +44,10 @@ public record EurekaResponseWriter(boolean isJson, boolean isGzipped) {
         void write(DocumentWriter out) throws IOException, XMLStreamException;
     }
 
-    /** Returns the format that a client wants. As in Eureka, it is XML unless it names JSON. */
+    /**
+     * Returns a writer for the format that a request accepts. As in Eureka, that is XML unless the
+     * Accept header names JSON.
+     */
     static EurekaResponseWriter of(Request request) {
         String encodings = request.header("Accept-Encoding").replace(" ", "") + ",";
         return new EurekaResponseWriter(
@@ -55,13 +58,13 @@ public record EurekaResponseWriter(boolean isJson, boolean isGzipped) {
     /**
      * Writes a list of applications.
      *
-     * @param applications the instances of each one
+     * @param applications one list of instances for each application
      */
     public Response applications(Collection<List<EurekaRegistration>> applications, String hash) {
         return applications(applications, hash, any -> Action.ADDED);
     }
 
-    /** Writes a list of applications in which each instance says what has happened to it. */
+    /** Writes a list of applications, with each instance marked as added, modified or deleted. */
     Response applications(
             Collection<List<EurekaRegistration>> applications,
             String hash,

@@ -34,7 +34,7 @@ record EurekaServerClient(URI uri) {
     /** Maximum time to connect, and between two parts of the answer. */
     private static final int TIMEOUT_MILLIS = 5000;
 
-    /** Maximum size of the list after unpacking. A larger one is a failure. */
+    /** Maximum size in bytes of the decompressed response. A larger response fails the request. */
     private static final int MAX_BYTES = 16 << 20;
 
     /**
@@ -43,16 +43,19 @@ record EurekaServerClient(URI uri) {
      */
     private static final int MAX_INSTANCE_BYTES = 256 << 10;
 
-    /** Maximum number of problems to collect. Further ones are reported once these are fixed. */
+    /**
+     * Maximum number of error messages about invalid instances to collect from one response.
+     * Further messages are dropped.
+     */
     private static final int MAX_PROBLEMS = 200;
 
     static final String NO_ROOM = "some instances do not fit into the bridge";
 
     /**
-     * The list of a server.
+     * The registrations read from a Eureka server.
      *
-     * @param instances as a node would hold them
-     * @param problems why the others cannot be listed
+     * @param instances the valid registrations, converted to catalog instances
+     * @param problems the reasons why the remaining registrations were rejected
      */
     record Copy(List<Instance> instances, Set<String> problems) {}
 
@@ -108,7 +111,7 @@ record EurekaServerClient(URI uri) {
                 return copy;
             }
         } catch (IOException | JsonParseException | IllegalStateException e) {
-            // see below
+            // Fall through to the exception below, which covers every kind of invalid response.
         }
         throw new IOException(
                 "its answer is not Eureka's list in JSON, or has more than 16 MiB, or more than 256 KiB for one instance");

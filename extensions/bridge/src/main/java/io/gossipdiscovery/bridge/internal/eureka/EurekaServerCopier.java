@@ -29,8 +29,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Copies the instances of an old Eureka server for as long as it answers. So the bridge knows the
- * clients that still talk to that server, however long it takes to move them.
+ * Periodically copies the registrations of the Eureka server that the bridge is replacing. The
+ * bridge can thus list the clients that still register with that server, however long the migration
+ * takes.
  */
 final class EurekaServerCopier {
     private static final long INTERVAL_SECONDS = 5;
@@ -46,13 +47,13 @@ final class EurekaServerCopier {
     private final BridgeContext context;
     private final Registry registry;
     private final Predicate<List<String>> isPermitted;
-    private final ReadinessTracker startup;
+    private final ReadinessTracker readiness;
     private final DoubleRegistrationWarnings doubleRegistrations;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(
                     new DefaultThreadFactory("gossip-bridge-copy", true));
 
-    // Used on the event loop:
+    // The following fields are accessed only on the event loop.
     private Map<Instance.Key, Instance> before = Map.of();
     private Set<String> problems = Set.of();
     private boolean hasCopied;
@@ -61,14 +62,14 @@ final class EurekaServerCopier {
     EurekaServerCopier(
             BridgeContext context,
             Registry registry,
-            ReadinessTracker startup,
+            ReadinessTracker readiness,
             DoubleRegistrationWarnings doubleRegistrations,
             Predicate<List<String>> isPermitted) {
         this.isPermitted = isPermitted;
         this.doubleRegistrations = doubleRegistrations;
         this.context = context;
         this.registry = registry;
-        this.startup = startup;
+        this.readiness = readiness;
     }
 
     Subscription start() {
@@ -128,7 +129,7 @@ final class EurekaServerCopier {
                 copy.problems().add(EurekaServerClient.NO_ROOM);
             }
         }
-        if (!copied.isEmpty()) { // a server that has just started lists nothing
+        if (!copied.isEmpty()) { // Ignore an empty list: the server may just have restarted.
             before.keySet().stream()
                     .filter(it -> !copied.containsKey(it))
                     .forEach(registry::endCopy);
@@ -162,8 +163,8 @@ final class EurekaServerCopier {
         if (context.node().held().all().stream()
                 .map(Instance::key)
                 .allMatch(key -> listed.contains(key) || !before.containsKey(key))) {
-            startup.copied();
-        } else if (!startup.isReady()) {
+            readiness.copied();
+        } else if (!readiness.isReady()) {
             context.loop().schedule(this::awaitCatalog, POLL_MILLIS, TimeUnit.MILLISECONDS);
         }
     }

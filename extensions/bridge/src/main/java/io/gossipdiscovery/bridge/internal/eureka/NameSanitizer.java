@@ -12,14 +12,14 @@ import java.util.UUID;
  */
 final class NameSanitizer {
 
-    /** The number of characters that a replacement keeps of the original. */
+    /** The number of leading characters of an invalid name that are kept in its sanitized form. */
     private static final int KEPT_CHARACTERS = 64;
 
     private NameSanitizer() {}
 
     /**
-     * Returns the service of an application. Names that are equal in upper case are one application
-     * in Eureka.
+     * Converts a Eureka application name to a service name. As in Eureka, names that differ only in
+     * case denote the same application.
      */
     static String service(String app) {
         String name = app.toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT);

@@ -40,14 +40,14 @@ final class RecentChanges {
 
     record Change(Listed listed, Action action, long nanos) {}
 
-    /** The latest change of each listed instance. */
+    /** The latest change of each currently listed instance, keyed by {@link Listed#key}. */
     private Map<Object, Change> present = new LinkedHashMap<>();
 
     private final Map<Object, Change> deleted = new LinkedHashMap<>();
 
     /**
-     * Limits the number of remembered deletions. At the limit, the oldest deletion of the party
-     * with the most is dropped.
+     * Limits the number of deleted instances that are remembered. At the limit, the client or site
+     * link with the most deletions loses its oldest entry.
      */
     private final FairLimit<Object> deletions =
             new FairLimit<>(InstanceQuota.TOTAL, deleted::remove);

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import java.util.Map;
 
 /**
- * Logs the first refused registration of each application, because many clients hide the answer.
- * Not thread-safe.
+ * Logs the first refused registration of each application, because many Eureka clients do not log
+ * the error response. Not thread-safe.
  */
 final class RefusalLog {
 
@@ -24,7 +24,7 @@ final class RefusalLog {
     private final Map<String, Boolean> logged = new LruMap<>(MAX_REMEMBERED);
 
     /**
-     * Limits the log lines for each party to a burst of 100 and then one per minute, in case it
+     * Limits the log lines for each client to a burst of 100 and then one per minute, in case it
      * keeps inventing application names.
      */
     private final RateLimit lines = new RateLimit(1.0 / 60, 100);

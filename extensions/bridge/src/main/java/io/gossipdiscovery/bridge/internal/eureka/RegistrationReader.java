@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Reads Eureka's JSON of an instance. Each method throws an {@link IllegalArgumentException} with
- * the reason if it is wrong.
+ * Parses the body of a Eureka registration. All methods throw an {@link IllegalArgumentException}
+ * with the reason if the input is invalid.
  */
 public final class RegistrationReader {
     /** The plain string fields, with their names in Eureka's JSON. */
@@ -94,8 +94,8 @@ public final class RegistrationReader {
     }
 
     /**
-     * Returns an instance with names that the catalog accepts, and keeps the originals that differ
-     * in the fields.
+     * Creates an instance whose service name, id and host are valid in the catalog. If one of them
+     * had to be changed, the original value is stored in {@code fields}.
      */
     private static Instance readNames(JsonObject json, Map<EurekaField, String> fields) {
         String app = required(json, "app");
@@ -117,11 +117,12 @@ public final class RegistrationReader {
     }
 
     /**
-     * Returns a registration with more metadata. An entry that an instance cannot have, such as one
-     * with a line break, is kept for Eureka's clients only.
+     * Returns a copy of a registration with additional metadata. An entry that is invalid in an
+     * {@link Instance}, such as one with a line break, is stored separately and shown only to
+     * Eureka clients.
      *
-     * @param maySetTags whether entries may become Consul tags. Otherwise, they are kept in the
-     *     same way
+     * @param maySetTags whether entries may become Consul tags. If not, tag entries are also shown
+     *     only to Eureka clients
      */
     static EurekaRegistration withMetadata(
             EurekaRegistration registration, Map<String, String> more, boolean maySetTags) {
@@ -155,7 +156,10 @@ public final class RegistrationReader {
         }
     }
 
-    /** Returns the id of an instance that has no {@code instanceId}. */
+    /**
+     * Reads {@code dataCenterInfo} into {@code fields}, and returns the id to use if the
+     * registration has no {@code instanceId}: the AWS instance id, or else the host.
+     */
     private static String readDataCenter(
             JsonObject json, Map<EurekaField, String> fields, String host) {
         JsonObject center = object(json, "dataCenterInfo");

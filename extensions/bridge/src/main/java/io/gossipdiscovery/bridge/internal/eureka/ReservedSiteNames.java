@@ -15,7 +15,10 @@ import java.util.Optional;
 final class ReservedSiteNames {
     private ReservedSiteNames() {}
 
-    /** Returns whether a name ends in this site or in a known other one. */
+    /**
+     * Returns whether a service name has the suffix of the local site or of a known remote site, as
+     * in {@code orders--west}.
+     */
     static boolean hasSite(Catalog catalog, String name) {
         return ServiceName.parse(name)
                 .site()
@@ -27,7 +30,7 @@ final class ReservedSiteNames {
                 .isPresent();
     }
 
-    /** Returns why a client cannot have this registration, or empty if it can. */
+    /** Returns why a registration must be refused, or empty if it uses no reserved name. */
     static Optional<String> problem(Catalog catalog, EurekaRegistration it) {
         if (hasSite(catalog, it.instance().service())
                 || it.vips().stream().anyMatch(vip -> hasSite(catalog, vip))) {
@@ -38,7 +41,10 @@ final class ReservedSiteNames {
                 : Optional.empty();
     }
 
-    /** Returns the registration, or throws a {@link HttpStatusException}. */
+    /**
+     * Returns the registration unchanged, or throws a {@link HttpStatusException} if it uses a
+     * reserved name.
+     */
     static EurekaRegistration check(Catalog catalog, EurekaRegistration registration) {
         Optional<String> problem = problem(catalog, registration);
         if (problem.isPresent()) {

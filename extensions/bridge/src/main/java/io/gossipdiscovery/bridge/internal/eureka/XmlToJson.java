@@ -40,7 +40,8 @@ final class XmlToJson {
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
         factory.setProperty(XMLInputFactory.IS_NAMESPACE_AWARE, false);
-        // If the parser decoded the bytes itself, it would print its errors to the console.
+        // Decode the bytes first, because the XML parser would print decoding errors to the
+        // console.
         String text = new String(xml, StandardCharsets.UTF_8).replaceFirst("^\\uFEFF", "");
         if (text.contains("<!DOCTYPE")) {
             throw new IllegalArgumentException("the XML has a DOCTYPE");

@@ -1,4 +1,7 @@
-/** Eureka's API, and the copy from an old server. */
+/**
+ * Implements Eureka's API, and copies registrations from an existing Eureka server during a
+ * migration.
+ */
 @NullMarked
 package io.gossipdiscovery.bridge.internal.eureka;
 

@@ -25,17 +25,16 @@ final class ExportReadiness {
     private final ClusterNode node;
     private final List<String> exported;
 
-    /**
-     * The node's id at the time when it finished learning its cluster, or null if it has not
-     * finished yet.
-     */
+    /** The id that this node had when it became ready to export, or null while it is not ready. */
     private @Nullable NodeId learnedAs;
 
     private long learnedNanos;
     private boolean isCutOff;
     private List<Member> counted = List.of();
 
-    /** The number of instances of each service whose members do not reply. */
+    /**
+     * For each service name, the number of UP instances on members that do not reply to this node.
+     */
     private Map<String, Long> unseen = Map.of();
 
     /**
@@ -49,8 +48,8 @@ final class ExportReadiness {
     }
 
     /**
-     * Returns whether the node knows its cluster well enough to export. Unlike a bridge, it waits
-     * for that without a time limit.
+     * Returns whether this node's member list is complete enough to export services to other sites.
+     * There is no timeout after which an incomplete list is accepted.
      */
     boolean isReady(long nowNanos) {
         if (!node.isWorking()
@@ -66,8 +65,9 @@ final class ExportReadiness {
     }
 
     /**
-     * Returns whether all peers have stopped replying, in which case this node may be at fault.
-     * Other sites then keep their imports and check them directly until a peer replies again.
+     * Returns whether all peers have stopped replying, in which case this node may be at fault. It
+     * then stops exporting until a peer replies again, and other sites keep the instances that they
+     * already know.
      */
     private boolean isCutOff() {
         List<Member> peers = node.members().stream().skip(1).toList();
@@ -87,9 +87,10 @@ final class ExportReadiness {
     }
 
     /**
-     * Returns whether this node may have found only nodes that have started during the same fault,
-     * such as a wrong key or a firewall. A new peer announces its links a moment after it joins, so
-     * the answer can still change while the node {@link #isNew}.
+     * Returns whether this node seems to be separated from the main cluster, for example by a wrong
+     * key or a firewall. That is assumed if it sees no instance of any exported service, and either
+     * cannot find a seed or knows only link nodes. A peer is recognized as a link node only a
+     * moment after it joins, so the check is repeated while {@link #isNew} is true.
      */
     private boolean isOnIsland() {
         return !node.self().address().isLoopback()
@@ -100,7 +101,10 @@ final class ExportReadiness {
                 && exported.stream().allMatch(it -> node.catalog().all(it).isEmpty());
     }
 
-    /** On loopback, a node has seeds by default, and no network can cut it off from them. */
+    /**
+     * Returns whether this node runs on loopback and has local instances, so that it can form a
+     * site on its own. Having no peers is then no sign of a network fault.
+     */
     private boolean isSiteOfOneNode() {
         return node.self().address().isLoopback()
                 && Stream.concat(
@@ -110,8 +114,9 @@ final class ExportReadiness {
     }
 
     /**
-     * Returns whether most instances of an export are on members that do not reply. If the cluster
-     * is split, another exporter may see them. At most one of two parts is such a minority.
+     * Returns whether most instances of the exported services are on members that do not reply to
+     * this node. If the cluster is partitioned, a link node on the other side may then have a more
+     * complete list.
      */
     boolean isInMinority(ExportedServices.Export export) {
         if (node.members() != counted) {
@@ -145,7 +150,10 @@ final class ExportReadiness {
         return nowNanos - learnedNanos < ReadinessTracker.REUNION_NANOS;
     }
 
-    /** Returns a number that changes each time the node learns its cluster again. */
+    /**
+     * Returns a number that identifies the current period of readiness. It changes whenever the
+     * node becomes ready again, for example after a partition.
+     */
     long period() {
         return learnedNanos;
     }

@@ -25,11 +25,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Decides what other sites get. A service is encoded once for each change, however many sites ask.
- * Not thread-safe.
+ * Selects and encodes the instances that are exported to other sites. A service is encoded once per
+ * change, however many sites ask for it. Not thread-safe.
  */
 final class ExportedServices {
-    /** Maximum number of cached exports. At the limit, the one not used lately is dropped. */
+    /** Maximum number of cached exports. At the limit, the least recently used one is dropped. */
     private static final int MAX_CACHED = 128;
 
     private final Router router = Router.create().withoutFailover();
@@ -43,8 +43,8 @@ final class ExportedServices {
      * The data that is exported in response to one poll. See {@link
      * io.gossipdiscovery.bridge.internal.link.PollResponse}.
      *
-     * @param services those that are wanted and allowed
-     * @param callable the number of their instances that are not a last resort
+     * @param services the services that the other site has requested and is allowed to import
+     * @param callable the number of instances of these services, not counting last resorts
      */
     record Export(
             InstanceGroups groups,
@@ -115,8 +115,8 @@ final class ExportedServices {
             }
             bySize.add(Map.entry(names.get(i), service));
         }
-        // The largest services are left out first, so that one that grows cannot push the others
-        // out.
+        // Add the smallest services first. If the response is full, the largest ones are omitted,
+        // so one growing service cannot displace the others.
         bySize.sort(Comparator.comparingDouble(it -> partOfLink(it.getValue())));
         for (Map.Entry<String, Service> named : bySize) {
             Service service = named.getValue();

@@ -26,16 +26,22 @@ import java.util.concurrent.TimeUnit;
 
 /** Answers the polls of all other sites, at any path. Used on the event loop. */
 public final class Exporter implements RequestHandler {
-    /** Maximum number of sessions of one link. At the limit, the one not seen lately is dropped. */
+    /**
+     * Maximum number of polling sessions remembered for one remote site. At the limit, the least
+     * recently used one is dropped.
+     */
     private static final int MAX_SESSIONS = 256;
 
-    /** Maximum number of waiting polls of one link. At the limit, the oldest gets its answer. */
+    /**
+     * Maximum number of pending long polls from one remote site. At the limit, the oldest is
+     * answered immediately.
+     */
     private static final int MAX_WAITING = 32;
 
     private final LinkContext context;
     private final List<Peer> peers;
     private ExportedServices exports;
-    private final ExportReadiness knowledge;
+    private final ExportReadiness readiness;
 
     private static final class Peer {
         final LinkKeys keys;
@@ -48,8 +54,8 @@ public final class Exporter implements RequestHandler {
     }
 
     /**
-     * The state that this node keeps for one importer. It need not be shared, because any other
-     * exporter can answer without it.
+     * The state kept for one polling link node of another site. It is not replicated, because the
+     * other link nodes of this site can answer polls without it.
      */
     private static final class Session {
         long number = Long.MIN_VALUE;
@@ -79,7 +85,7 @@ public final class Exporter implements RequestHandler {
         this.context = context;
         peers = keys.stream().map(Peer::new).toList();
         exports = new ExportedServices(context.config(), context.weight().percent());
-        knowledge =
+        readiness =
                 new ExportReadiness(
                         context.node(),
                         context.config().links().stream()
@@ -92,7 +98,7 @@ public final class Exporter implements RequestHandler {
      * weight.
      */
     public void tick(long nowNanos) {
-        knowledge.isReady(nowNanos);
+        readiness.isReady(nowNanos);
         int weight = context.weight().percent();
         if (weight != exports.weight()) {
             exports = new ExportedServices(context.config(), weight);
@@ -100,7 +106,7 @@ public final class Exporter implements RequestHandler {
         }
     }
 
-    /** Answers the waiting polls for which the catalog has news. */
+    /** Answers the pending long polls whose requested services have changed. */
     public void catalogChanged() {
         for (Peer peer : peers) {
             List.copyOf(peer.waiting).forEach(open -> answer(open, false));
@@ -109,7 +115,7 @@ public final class Exporter implements RequestHandler {
 
     @Override
     public CompletableFuture<Response> handle(Request request) {
-        if (request.method().equals("GET")) { // the health check of a load balancer
+        if (request.method().equals("GET")) { // Load balancers use GET as a health check.
             checkReady(context.scheduler().nanoTime());
             return CompletableFuture.completedFuture(Response.text(200, "Ready."));
         }
@@ -129,8 +135,10 @@ public final class Exporter implements RequestHandler {
     }
 
     /**
-     * Answers an encrypted poll, at once or when there is news. Throws a {@link
-     * HttpStatusException}.
+     * Answers an encrypted poll, either immediately or when a requested service changes or the wait
+     * time elapses.
+     *
+     * @throws HttpStatusException if the poll is rejected
      */
     public CompletableFuture<Response> poll(byte[] message) {
         return poll(open(message));
@@ -188,8 +196,8 @@ public final class Exporter implements RequestHandler {
         }
         session.number = open.poll.number();
         checkReady(open.sinceNanos);
-        OptionalLong period = OptionalLong.of(knowledge.period());
-        if (knowledge.isNew(open.sinceNanos) && !session.agreedIn.equals(period)) {
+        OptionalLong period = OptionalLong.of(readiness.period());
+        if (readiness.isNew(open.sinceNanos) && !session.agreedIn.equals(period)) {
             InstanceGroups.Hash hash = open.poll.hash();
             if (!hash.equals(InstanceGroups.EMPTY.hash())
                     && !hash.equals(export(open).groups().hash())) {
@@ -200,7 +208,7 @@ public final class Exporter implements RequestHandler {
     }
 
     private void checkReady(long nowNanos) {
-        if (!knowledge.isReady(nowNanos)) {
+        if (!readiness.isReady(nowNanos)) {
             throw PollFailure.NOT_READY.refusal();
         }
     }
@@ -232,8 +240,9 @@ public final class Exporter implements RequestHandler {
             // the data.
             ExportedServices.Export export = export(open);
             checkReady(now);
-            if (knowledge.period() - open.sinceNanos > 0) {
-                throw PollFailure.NOT_READY.refusal(); // the node has started again meanwhile
+            if (readiness.period() - open.sinceNanos > 0) {
+                // The node has rejoined since the poll arrived.
+                throw PollFailure.NOT_READY.refusal();
             }
             if (isDue || !export.groups().hash().equals(open.poll.hash())) {
                 PollResponse answer =
@@ -241,8 +250,8 @@ public final class Exporter implements RequestHandler {
                                 open.poll.session(),
                                 open.poll.number(),
                                 (int) TimeUnit.NANOSECONDS.toMillis(now - open.sinceNanos),
-                                knowledge.isNew(now),
-                                knowledge.isInMinority(export),
+                                readiness.isNew(now),
+                                readiness.isInMinority(export),
                                 export.notExported(),
                                 export.tooLarge(),
                                 export.groups().hash(),

@@ -30,8 +30,8 @@ public final class AccessCheck {
 
     /**
      * The delay for requests from an address that has sent too many wrong tokens. Together with the
-     * limit on unauthenticated connections, it allows about 340 guesses per second. It does not
-     * protect a weak token from an address that has already used it.
+     * limit on unauthenticated connections, it allows about 340 guesses per second. A token with
+     * which the address has already authenticated is not delayed.
      */
     static final Duration GUESS_DELAY = Duration.ofSeconds(3);
 
@@ -57,15 +57,17 @@ public final class AccessCheck {
     }
 
     /**
-     * Returns the party that has sent a request, or {@link Party#STRANGER} if the request needs
-     * none. Throws a {@link HttpStatusException} unless the client may read. Call it on the event
-     * loop.
+     * Authenticates a request and returns the sender's identity, or {@link Party#STRANGER} for a
+     * health check or a request to the link port. Must be called on the event loop.
+     *
+     * @throws HttpStatusException if the client is not allowed to use the port
      */
     public Party admit(Request request, long nowNanos) {
         if (request.isHealthCheck()) {
             return Party.STRANGER;
         }
-        // Browsers send this header with every request that is not GET or HEAD.
+        // Reject requests from web pages. Browsers send an Origin header with every request that is
+        // not GET or HEAD.
         if (request.head().headers().contains("Origin")) {
             throw new HttpStatusException(
                     403, "Web pages may not use this port: the request has an Origin header.");
@@ -116,7 +118,10 @@ public final class AccessCheck {
                         && !knownClients.containsKey(List.of(address, party.credential()));
     }
 
-    /** Returns whether some client could register an instance that has all of these names. */
+    /**
+     * Returns whether at least one token permits registering all of these service names, or the
+     * port requires no token.
+     */
     public boolean mayAnyoneRegister(List<String> names) {
         return tokens == null
                 || tokens.parties().stream()

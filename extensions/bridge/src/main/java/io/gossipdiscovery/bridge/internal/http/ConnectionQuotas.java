@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Shares the connections, the memory and the time of a server among its parties. At a limit, the
- * party that uses most of it loses its oldest connection. Used on the event loop.
+ * Shares a server's connections, memory and processing time fairly among its clients. When a limit
+ * is exceeded, the oldest connection of the client that uses the most is closed. Used on the event
+ * loop.
  */
 public final class ConnectionQuotas {
 
@@ -26,15 +27,16 @@ public final class ConnectionQuotas {
     static final int CONNECTION_BYTES = 6 * 1024;
 
     /**
-     * The limits.
+     * The resource limits and timeouts of an HTTP server.
      *
-     * @param connections open connections
-     * @param strangers connections whose client is not identified, including those in a TLS
+     * @param connections the maximum number of open connections
+     * @param strangers the maximum number of unauthenticated connections, including those in a TLS
      *     handshake
-     * @param unsentBytes bytes of answers that clients have not read. One answer may exceed it
-     * @param requestTime time for a request to arrive, also from the start of a connection
-     * @param answerTime time for a client to read an answer
-     * @param idleTime time between an answer and the next request
+     * @param unsentBytes the maximum total size of unread responses. A single response may exceed
+     *     it
+     * @param requestTime how long a client may take to send a request
+     * @param answerTime how long a client may take to read a response
+     * @param idleTime how long a connection may stay idle between a response and the next request
      */
     public record Limits(
             int connections,
@@ -75,7 +77,10 @@ public final class ConnectionQuotas {
     private final FairLimit<Unsent> unsentBytes;
     private final Map<Unsent, Set<HttpConnection>> readers = new HashMap<>();
 
-    /** The body of an answer, compared by identity. Clients that fetch the same list share one. */
+    /**
+     * A response body that is waiting to be sent. Bodies are compared by identity, so a cached body
+     * is counted once even if a client fetches it on several connections.
+     */
     private record Unsent(String party, Object body) {}
 
     public ConnectionQuotas(Limits limits) {
@@ -90,7 +95,10 @@ public final class ConnectionQuotas {
                                         .forEach(HttpConnection::drop));
     }
 
-    /** Counts the body of an answer that a client has not read yet, until the result is closed. */
+    /**
+     * Counts a response body against the limit on unsent bytes, until the returned subscription is
+     * closed.
+     */
     Subscription answerWaits(String party, HttpConnection connection, byte[] body) {
         Unsent unsent = new Unsent(party, body);
         Set<HttpConnection> all = readers.computeIfAbsent(unsent, any -> new HashSet<>());

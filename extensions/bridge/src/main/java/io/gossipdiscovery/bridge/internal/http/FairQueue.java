@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Shares the time of an event loop among parties (start-time fair queueing). The next task is
- * always one of the party that has used the least time. So a flood of expensive requests or
- * handshakes delays another party by about one task. Used on the event loop.
+ * Shares the time of an event loop among clients (start-time fair queueing). The next task always
+ * comes from the client that has used the least time, so a flood of expensive requests or
+ * handshakes delays other clients by about one task. Used on the event loop.
  */
 final class FairQueue {
 
@@ -28,7 +28,8 @@ final class FairQueue {
     private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /**
-     * The number of idle parties whose use is remembered. At the limit, the oldest is forgotten.
+     * The number of idle clients whose used processing time is remembered. At the limit, the least
+     * recently active one is forgotten.
      */
     private static final int MAX_IDLE_PARTIES = 1024;
 
@@ -37,8 +38,8 @@ final class FairQueue {
     private final Map<String, Backlog> recent = new LruMap<>(MAX_IDLE_PARTIES);
 
     /**
-     * The accumulated time of the party that was served last. An idle party resumes from at least
-     * this value, so it cannot save up credit.
+     * The processing time used by the client that was served last. When an idle client returns, its
+     * used time is raised to this value, so it cannot save up credit.
      */
     private long floorNanos;
 

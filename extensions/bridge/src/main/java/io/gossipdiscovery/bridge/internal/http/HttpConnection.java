@@ -49,9 +49,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One connection of a client. It carries one request at a time. If a client sends another one
- * before it has the answer, the connection ends after that answer, and the client must send the
- * other again (RFC 9112 §9.3.2).
+ * Serves one HTTP connection, one request at a time. If a client pipelines requests, the connection
+ * is closed after the first response, and the client must resend the others (RFC 9112 §9.3.2).
  */
 public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     /** Maximum size of the body of a request. A larger one gets 413. */
@@ -59,16 +58,16 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
 
     private static final Logger log = BackgroundLog.getLogger(HttpConnection.class);
 
-    /**
-     * The estimated heap of a TLS session, and of each byte and line of a request that is being
-     * read.
-     */
+    /** The estimated heap use of a TLS session in bytes. */
     private static final int TLS_BYTES = 2 * ConnectionQuotas.CONNECTION_BYTES;
 
     private static final int HEAP_PER_BYTE = 3;
     private static final int HEAP_PER_LINE = 150;
 
-    /** The decoder keeps the buffer of its longest line, which has at most this size. */
+    /**
+     * The maximum buffer size that an idle connection is assumed to retain. Netty's HTTP decoder
+     * keeps the buffer of the longest line that it has read.
+     */
     private static final int MAX_KEPT_BYTES = 16 * 1024;
 
     /** A larger answer is written in parts of this size, because Netty copies what it is given. */
@@ -83,7 +82,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
 
     private final Channel channel;
     private final RequestHandler handler;
-    private final AccessCheck gate;
+    private final AccessCheck accessCheck;
     private final ConnectionQuotas connections;
     private final BridgeCounters counters;
 
@@ -94,8 +93,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     private @Nullable Future<Response> answer;
 
     /**
-     * The name of the party that has sent the latest request, or null while the client is not
-     * authenticated.
+     * The {@link Party#name} of the client that sent the latest request, or null while the client
+     * is not authenticated.
      */
     private @Nullable String party;
 
@@ -111,18 +110,19 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     public HttpConnection(
             Channel channel,
             RequestHandler handler,
-            AccessCheck gate,
+            AccessCheck accessCheck,
             ConnectionQuotas connections,
             BridgeCounters counters) {
         this.channel = channel;
         this.handler = handler;
-        this.gate = gate;
+        this.accessCheck = accessCheck;
         this.connections = connections;
         this.counters = counters;
     }
 
     /**
-     * Begins to serve the channel with TLS. The handshake waits for its turn, as a request does.
+     * Starts serving the channel with TLS. Handshake steps go through the same {@link FairQueue} as
+     * requests.
      */
     public void start(SslContext tls) {
         SslHandler handler = tls.newHandler(channel.alloc(), this::enqueueHandshake);
@@ -175,8 +175,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     }
 
     /**
-     * Charges this connection to a party, and marks it as that party's most recently used
-     * connection.
+     * Counts this connection against the quota of the named client, as that client's most recently
+     * used connection. A null name stands for an unauthenticated client.
      */
     private void attributeTo(@Nullable String name) {
         party = name;
@@ -196,15 +196,18 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
         }
     }
 
-    /** Runs a task when it is the party's turn, unless the connection has closed by then. */
+    /**
+     * Submits a task to the {@link FairQueue} on behalf of this connection's client. The task is
+     * dropped if the connection closes first.
+     */
     private void enqueue(Runnable task) {
-        Runnable turn =
+        Runnable queuedTask =
                 () -> {
                     queued.remove(task);
                     task.run();
                 };
         if (channel.isOpen()) {
-            queued.put(task, connections.work.submit(account(), turn, channel.eventLoop()));
+            queued.put(task, connections.work.submit(account(), queuedTask, channel.eventLoop()));
         }
     }
 
@@ -251,7 +254,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
         try {
             read(part);
         } catch (HttpStatusException refusal) {
-            state = State.CLOSING; // the rest of the request may still arrive
+            state = State.CLOSING; // Close, because the rest of the request may still arrive.
 
             if (request != null) {
                 handler.refused(request, refusal);
@@ -286,7 +289,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
 
             // From here on, the handler is responsible for timeouts.
             cancelTimeout();
-            if (gate.mustDelay(complete, System.nanoTime())) {
+            if (accessCheck.mustDelay(complete, System.nanoTime())) {
                 timeout =
                         channel.eventLoop()
                                 .schedule(
@@ -304,7 +307,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     private void answer(Request complete, byte[] bytes) {
         boolean isKept = HttpUtil.isKeepAlive(complete.head());
         try {
-            Party client = gate.admit(complete, System.nanoTime());
+            Party client = accessCheck.admit(complete, System.nanoTime());
             if (client != Party.STRANGER) {
                 attributeTo(client.name());
             }
@@ -420,7 +423,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     void drop() {
         state = State.CLOSING;
         counters.add(Count.HTTP_DROPPED);
-        // Bypasses TLS, whose orderly end would hold the memory until the client has read it.
+        // Close the socket without a TLS shutdown, which would keep the buffers allocated until the
+        // client has read them.
         ChannelHandlerContext first = channel.pipeline().firstContext();
         (first == null ? channel : first).close();
     }
@@ -438,7 +442,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         ThreadFailureGuard.reportIfFatal(cause);
-        if (!(cause instanceof IOException)) { // such as bytes that are not TLS
+        if (!(cause instanceof IOException)) { // For example, plain text on a TLS port.
             counters.add(Count.HTTP_INVALID);
         }
         channel.close();

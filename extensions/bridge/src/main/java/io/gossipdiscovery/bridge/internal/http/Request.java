@@ -19,14 +19,14 @@ import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
 
 /**
- * A complete request.
+ * A fully received HTTP request.
  *
  * @param path the decoded segments of the path, without empty ones
- * @param query the decoded parameters. Never log them: they may have a token
- * @param party the client and its rights
- * @param executor runs further work for this request on the event loop, within the party's share of
- *     its time
- * @param connection stays open after the answer, if the client keeps it
+ * @param query the decoded parameters. Never log them, because they may contain a token
+ * @param party the client's identity and permissions
+ * @param executor runs further work for this request on the event loop, and charges the time to the
+ *     client
+ * @param connection the channel on which the request arrived
  */
 public record Request(
         HttpRequest head,
@@ -49,7 +49,11 @@ public record Request(
     /** Maximum number of parameters. A request with more is refused. */
     private static final int MAX_PARAMETERS = 128;
 
-    /** Returns a request without body and rights, or throws a {@link HttpStatusException}. */
+    /**
+     * Parses the URL of a request. The result has an empty body and is not authenticated yet.
+     *
+     * @throws HttpStatusException if the URL is malformed or has too many parts
+     */
     public static Request of(HttpRequest head, Channel connection) {
         try {
             var uri =
@@ -95,7 +99,10 @@ public record Request(
                 : "local";
     }
 
-    /** Lets a handler that authenticates the body tell the server whose connection this is. */
+    /**
+     * Tells the server which client this connection belongs to. It is called by handlers that
+     * authenticate the client from the request body.
+     */
     public void identifyParty(String name) {
         connection.attr(IDENTIFIED).set(name);
     }
@@ -112,7 +119,10 @@ public record Request(
         return HEALTH_PATH.matcher(String.join("/", path)).matches();
     }
 
-    /** Returns the method. For HEAD it is GET, because the server leaves out the body. */
+    /**
+     * Returns the HTTP method. HEAD is reported as GET, because the server omits the response body
+     * on its own.
+     */
     public String method() {
         return head.method().name().equals("HEAD") ? "GET" : head.method().name();
     }

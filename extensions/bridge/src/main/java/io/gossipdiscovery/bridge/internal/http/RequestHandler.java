@@ -6,16 +6,16 @@ import java.util.concurrent.CompletableFuture;
 @FunctionalInterface
 public interface RequestHandler {
     /**
-     * Answers a request of a client that may read. The server cancels the future if the client
-     * closes the connection first.
+     * Handles a request that has passed the {@link AccessCheck}. The server cancels the future if
+     * the client closes the connection first.
      *
      * @throws HttpStatusException to answer with an error
      */
     CompletableFuture<Response> handle(Request request);
 
     /**
-     * Learns of a request that the server has refused, such as one with a wrong token or too large
-     * a body.
+     * Called when the server has refused a request, for example because of a wrong token or an
+     * oversized body.
      */
     default void refused(Request request, HttpStatusException refusal) {}
 }

@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Chooses the imports of each link within its share of the node's {@link InstanceQuota}. Not
- * thread-safe.
+ * Chooses which instances to import from each remote site, so that every site stays within its
+ * share of the node's {@link InstanceQuota}. Not thread-safe.
  */
 final class ImportQuota {
 
@@ -34,13 +34,14 @@ final class ImportQuota {
     }
 
     /**
-     * Chooses the imports of a site, and reserves their room. A service that does not fit is left
-     * out as a whole. But if it lacks room only because of other parties, it keeps as many
-     * instances as it has.
+     * Chooses which instances of a site to import, and reserves quota for them. A service that does
+     * not fit is omitted entirely. If it fails to fit only because other sites or clients use the
+     * quota, it keeps its previous number of instances.
      *
-     * @param services the instances of each service, the most important service first
-     * @param before the keys of the site's last share
-     * @param held all that the node holds, also for the clients of a bridge
+     * @param services the instances by service name, the most important service first
+     * @param before the keys of the instances that were chosen last time
+     * @param held all instances that this node announces for other processes, including Eureka
+     *     clients
      */
     Share divide(
             String site,
@@ -75,8 +76,8 @@ final class ImportQuota {
     }
 
     /**
-     * Returns the services that would fit if the node held nothing else. The largest ones are left
-     * out first.
+     * Returns the services that would fit into the quota if no other site or client used any of it.
+     * The largest services are omitted first.
      */
     private static Map<String, List<Instance>> fitAlone(
             Map<String, List<Instance>> services, double room) {

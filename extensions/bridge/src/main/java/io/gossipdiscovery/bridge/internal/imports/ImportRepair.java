@@ -25,15 +25,19 @@ import java.util.function.Predicate;
  */
 final class ImportRepair {
     /**
-     * How long an import must differ from the catalog before it is corrected. Another link node may
-     * simply have learned of the change a moment earlier.
+     * How long the catalog must disagree with the remote site about an instance before it is
+     * corrected. Another link node may simply have learned of a change a moment earlier.
      */
     static final Duration DELAY = Duration.ofMillis(500);
 
     private final String site;
     private Map<Instance.Key, Long> wrongSinceNanos = new HashMap<>();
 
-    /** What a node knows at one moment. The first member is the node itself. */
+    /**
+     * A snapshot of this node's catalog and member list. The first member is the node itself.
+     *
+     * @param isHeldHere tests whether this node itself announces an imported instance
+     */
     record View(Catalog catalog, List<Member> members, Predicate<Instance.Key> isHeldHere) {}
 
     ImportRepair(String site) {
@@ -41,8 +45,9 @@ final class ImportRepair {
     }
 
     /**
-     * Returns the keys that have been wrong at each answer for {@link #DELAY}. Hold those that are
-     * among the imports, and withdraw the others.
+     * Returns the keys of the instances about which the catalog has disagreed with the remote site
+     * for at least {@link #DELAY}. The caller should announce an instance again if it is in {@code
+     * imports}, and withdraw it otherwise.
      */
     List<Instance.Key> due(Map<Instance.Key, Instance> imports, View view, long nowNanos) {
         Map<Instance.Key, Long> earlier = wrongSinceNanos;
@@ -55,7 +60,10 @@ final class ImportRepair {
                 .toList();
     }
 
-    /** Restarts the delay for an import that this node has just announced or withdrawn. */
+    /**
+     * Restarts the {@link #DELAY} for an imported instance that this node has just announced or
+     * withdrawn.
+     */
     void changed(Instance.Key key) {
         wrongSinceNanos.remove(key);
     }

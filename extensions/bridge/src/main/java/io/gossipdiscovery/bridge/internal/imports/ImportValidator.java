@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Validates the untrusted instances that another site has sent, and converts them to imports. Not
- * thread-safe.
+ * Validates the untrusted instances that another site has sent, and converts them for the local
+ * catalog. Not thread-safe.
  */
 final class ImportValidator {
     private final LinkSettings link;
@@ -32,8 +32,8 @@ final class ImportValidator {
     /**
      * The outcome of a validation.
      *
-     * @param services the imports of each wanted service, in the order of the settings
-     * @param problems why instances are left out, as human-readable text
+     * @param services the valid instances by service name, in the configured order of the services
+     * @param problems human-readable reasons why other instances were rejected
      */
     record Result(Map<String, List<Instance>> services, List<String> problems) {}
 
@@ -43,9 +43,9 @@ final class ImportValidator {
     private record Checked(List<Import> imports, boolean hasInvalid) {}
 
     /**
-     * Creates the check for one link.
+     * Creates a validator for the link to one site.
      *
-     * @param node the address of the node that will hold the imports
+     * @param node the address of the local node
      */
     ImportValidator(LinkSettings link, Address node) {
         this.link = link;
@@ -53,7 +53,10 @@ final class ImportValidator {
         wanted = link.wanted();
     }
 
-    /** Checks all groups, of which only the changed ones are read again. */
+    /**
+     * Validates all received instances. Only the groups that have changed since the last call are
+     * decoded again.
+     */
     Result check(InstanceGroups groups, Set<String> localAddresses) {
         Map<InstanceGroup, Checked> earlier = checked;
         checked = new IdentityHashMap<>();
@@ -115,8 +118,9 @@ final class ImportValidator {
     }
 
     /**
-     * Converts a received instance to an import. Its site and its use for failover come from the
-     * local settings, regardless of what the other site has sent.
+     * Marks a received instance as belonging to the remote site. The site name, and whether the
+     * instance is used for failover, come from the local settings, regardless of what the other
+     * site has sent.
      */
     private Instance asImport(String service, Instance sent) {
         Instance.Remote remote =

@@ -23,8 +23,8 @@ public final class Link {
     private static final Logger log = BackgroundLog.getLogger(Link.class);
 
     /**
-     * The delay of the next poll for each import that a response has changed. The total delay is
-     * capped. This limits how much gossip another site can cause in this cluster.
+     * How long the next poll is delayed for each imported instance that a response has changed. The
+     * total delay is capped. This limits how much gossip another site can cause in this cluster.
      */
     private static final Duration PAUSE_PER_CHANGE = Duration.ofNanos(500_000);
 
@@ -69,7 +69,10 @@ public final class Link {
         return keys.stream().map(it -> new Link(context, it, quota, addresses)).toList();
     }
 
-    /** Announces the state of the link. Throws if the node is closed or has no room. */
+    /**
+     * Announces the state of the link to the cluster. Throws if the node is closed or its metadata
+     * is full.
+     */
     public void announce() {
         context.node().held().announce(report);
     }
@@ -89,7 +92,7 @@ public final class Link {
                         state.tick(nowNanos);
                         publish(state);
                         if (report.state() == State.LINKED) {
-                            imports.checkStandby(nowNanos);
+                            imports.checkReachability(nowNanos);
                         } else {
                             imports.releaseUnreachable();
                         }
@@ -100,7 +103,7 @@ public final class Link {
                 });
     }
 
-    /** Stops the polls, and keeps the imports. */
+    /** Stops polling. The instances that were already imported stay in the catalog. */
     public void stop() {
         poller.stop();
         state = null;
@@ -153,8 +156,8 @@ public final class Link {
 
     /**
      * Returns whether the link port is open to the network, while the node gossips on loopback and
-     * has no peers. If both sites were set up like this, each would otherwise report the other as
-     * cut off.
+     * has no peers. This misconfiguration gets a message of its own, because it would otherwise
+     * look like a fault of the other site.
      */
     private boolean isAloneOnLoopback() {
         return context.node().self().address().isLoopback()

@@ -45,8 +45,8 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 
 /**
- * One connection to an exporter, with one request at a time. It follows no redirect and uses no
- * proxy. Used on the event loop.
+ * An HTTP connection to a link node of another site, with one request at a time. It follows no
+ * redirects and uses no proxy. Used on the event loop.
  */
 final class LinkConnection extends SimpleChannelInboundHandler<HttpObject>
         implements LinkNetwork.Connection {
@@ -119,7 +119,8 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject>
                                     }
                                 })
                         .connect(target.address());
-        // Without a file descriptor there is no channel, and its future has no event loop.
+        // If the process is out of file descriptors, Netty returns an unregistered channel, which
+        // cannot be used or closed.
         channel = connecting.channel().isRegistered() ? connecting.channel() : null;
         if (connecting.isDone()) {
             connected(connecting);
@@ -133,7 +134,8 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject>
                 tls.newHandler(
                         created.alloc(), Target.hostOf(target.url()), target.address().getPort());
         SSLParameters parameters = handler.engine().getSSLParameters();
-        // The default differs between Netty 4.1 and 4.2.
+        // Set host name verification explicitly, because the default differs between Netty 4.1 and
+        // 4.2.
         parameters.setEndpointIdentificationAlgorithm(site == null ? "HTTPS" : "");
         handler.engine().setSSLParameters(parameters);
         return handler;

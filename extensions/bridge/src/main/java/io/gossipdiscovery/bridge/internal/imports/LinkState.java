@@ -14,7 +14,8 @@ import java.util.Map;
  */
 final class LinkState {
     /**
-     * Time without an answer after which a site is disconnected. All nodes know that within 3 s.
+     * The time without a response after which a site counts as disconnected. It leaves gossip
+     * enough time to inform all nodes within 3 s in total.
      */
     static final Duration DISCONNECTED_AFTER = Duration.ofMillis(2700);
 
@@ -72,9 +73,9 @@ final class LinkState {
     }
 
     /**
-     * Records a valid answer, whose instances the node holds now.
+     * Records a successful poll, which makes the link {@code LINKED}.
      *
-     * @param importProblem what is wrong with single services, or an empty string
+     * @param importProblem describes problems with individual services, or is an empty string
      */
     void answered(long nowNanos, Duration roundTrip, String importProblem) {
         this.importProblem = importProblem;

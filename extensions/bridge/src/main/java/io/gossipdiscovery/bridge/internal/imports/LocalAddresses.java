@@ -31,7 +31,10 @@ final class LocalAddresses {
         this.node = node;
     }
 
-    /** Returns host and port of each live member and instance. The set is new after a change. */
+    /**
+     * Returns the host and port of each live member and instance of this site. The same set object
+     * is returned until the addresses change.
+     */
     Set<String> all() {
         List<Member> current = node.members();
         if (current != members) {
@@ -60,8 +63,8 @@ final class LocalAddresses {
                     .filter(it -> !it.isWithdrawn())
                     .map(HeldInstance::instance)
                     .filter(it -> it.site().isEmpty())
-                    // Skip the clients of a bridge that use a token. They could otherwise remove an
-                    // import by registering its address.
+                    // Skip instances that Eureka clients have registered with a token. Such a
+                    // client could otherwise suppress a remote instance by registering its address.
                     .filter(it -> !Party.isToken(InstanceQuota.partyOf(it)))
                     .forEach(it -> addresses.addAll(of(it)));
         }

@@ -24,22 +24,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Makes the node hold the imports of one site. Used on the event loop. */
+/**
+ * Announces the instances received from one remote site to the local cluster, and keeps them up to
+ * date. Used on the event loop.
+ */
 final class SiteImports {
     private final LinkContext context;
     private final ClusterNode node;
     private final String site;
     private final List<String> wanted;
     private final List<String> failover;
-    private final ImportValidator check;
+    private final ImportValidator validator;
     private final ImportQuota quota;
     private final LocalAddresses localAddresses;
     private final ImportRepair repair;
-    private final StandbyCheck standby;
+    private final ImportReachabilityCheck reachability;
 
     /**
-     * The instances that this node should hold for the site. Another link node may have replaced
-     * some of them in the catalog.
+     * The remote site's instances that this node should announce, by key. Another link node may
+     * have replaced some of them in the catalog.
      */
     private Map<Instance.Key, Instance> imports = new LinkedHashMap<>();
 
@@ -47,8 +50,8 @@ final class SiteImports {
     private List<String> withoutRoom = List.of();
     private List<String> withoutInstance = List.of();
 
-    // The inputs from which the imports were last computed. The work is skipped while they are
-    // unchanged.
+    // This field and the next three are the inputs of the last update, which is not repeated while
+    // they are unchanged.
     private @Nullable InstanceGroups groups;
     private Set<String> addresses = Set.of();
     private @Nullable Catalog catalog;
@@ -66,25 +69,27 @@ final class SiteImports {
         site = link.site();
         wanted = link.wanted();
         failover = link.failover();
-        standby = new StandbyCheck(context.network());
-        check = new ImportValidator(link, node.self().address());
+        reachability = new ImportReachabilityCheck(context.network());
+        validator = new ImportValidator(link, node.self().address());
         repair = new ImportRepair(site);
     }
 
     /**
-     * Applies an answer. Returns the number of known imports that it has changed or removed.
+     * Applies a poll response, and returns how many previously imported instances it has changed or
+     * removed.
      *
-     * @param isFirst whether the link did not work before. All imports are then news
+     * @param isFirst whether the link has just connected or reconnected, in which case unchanged
+     *     instances are announced too
      */
     int apply(PollResponse answer, InstanceGroups next, boolean isFirst, long nowNanos) {
         Set<String> local = localAddresses.all();
         boolean isChanged = isFirst || next != groups || local != addresses;
         int changes = 0;
         if (isChanged || !withoutRoom.isEmpty()) {
-            changes = update(check.check(next, local), isFirst);
+            changes = update(validator.check(next, local), isFirst);
             groups = next;
             addresses = local;
-            standby.update(imports.values(), nowNanos);
+            reachability.update(imports.values(), nowNanos);
         }
         if (isChanged
                 || repair.hasDoubts()
@@ -114,17 +119,18 @@ final class SiteImports {
         }
         List<Instance.Key> gone =
                 before.keySet().stream().filter(it -> !imports.containsKey(it)).toList();
-        List<Instance> news =
+        List<Instance> changedImports =
                 imports.values().stream()
                         .filter(it -> isFirst || !it.equals(before.get(it.key())))
                         .toList();
-        // New instances first, so that a service is never empty between two steps.
-        List<Instance> rest = news.stream().filter(it -> !hold(it)).toList();
+        // Announce new instances before removing old ones, so that a service is never briefly
+        // empty.
+        List<Instance> rest = changedImports.stream().filter(it -> !hold(it)).toList();
         for (Instance.Key key : gone) {
             repair.changed(key);
             if (sent.contains(key)) {
-                // Release the instance instead of withdrawing it, because another link node may
-                // have capacity for it.
+                // The instance still exists but exceeds this node's quota. Drop only this node's
+                // copy, because another link node may have capacity for it.
                 node.held().release(key);
             } else {
                 node.held().withdraw(key);
@@ -151,7 +157,10 @@ final class SiteImports {
         }
     }
 
-    /** Returns false if the node has no room. */
+    /**
+     * Announces an imported instance to the cluster. Returns false if the node has no capacity for
+     * it.
+     */
     private boolean hold(Instance instance) {
         try {
             node.held().hold(instance, Holding.ELSEWHERE);
@@ -163,8 +172,8 @@ final class SiteImports {
     }
 
     /**
-     * Holds an instance, or skips it if a bridge's clients have used up the node's capacity
-     * meanwhile. The quota is recalculated with the next response.
+     * Announces an imported instance, or skips it if Eureka clients have used up the node's
+     * capacity in the meantime. The quota is recalculated with the next response.
      */
     private void holdOrLeaveOut(Instance instance) {
         if (!hold(instance)) {
@@ -174,15 +183,18 @@ final class SiteImports {
         }
     }
 
-    /** Checks that calls could reach the imports. Call it while the link works. */
-    void checkStandby(long nowNanos) {
-        standby.tick(nowNanos);
+    /**
+     * Probes whether the imported instances accept connections. Call it periodically while the link
+     * is connected.
+     */
+    void checkReachability(long nowNanos) {
+        reachability.tick(nowNanos);
     }
 
     /**
-     * Releases the imports whose ports this node's checks cannot reach, so that no new node learns
-     * of them. Call it while the link is disconnected. The nodes that know them go on with their
-     * own checks.
+     * Stops announcing the imported instances whose ports this node cannot reach, so that new nodes
+     * do not learn of them. Nodes that already know them keep checking the ports themselves. Call
+     * it while the link is disconnected.
      */
     void releaseUnreachable() {
         for (Map.Entry<Instance, PortStatus> check : node.catalog().portChecks().entrySet()) {
@@ -193,7 +205,10 @@ final class SiteImports {
         }
     }
 
-    /** Returns what is wrong with single services, or an empty string. */
+    /**
+     * Describes the problems with individual imported services, or returns an empty string if there
+     * are none.
+     */
     String problem(PollResponse answer) {
         List<String> all = new ArrayList<>();
         add(all, site + " does not export ", answer.notExported());
@@ -201,14 +216,15 @@ final class SiteImports {
         add(all, "the link node has no room for ", withoutRoom);
         add(all, "the link nodes differ in import or failover: ", withOtherSettings());
         all.addAll(problems);
-        // Report this only if there is no other problem, which would be its cause.
+        // Report missing instances only if there is no other problem, because that problem is
+        // probably their cause.
         if (all.isEmpty()) {
             add(all, site + " has no instance of ", withoutInstance);
         }
         add(
                 all,
                 "the link node cannot connect to these services in " + site + ": ",
-                standby.unreachable());
+                reachability.unreachable());
         return String.join("; ", all);
     }
 

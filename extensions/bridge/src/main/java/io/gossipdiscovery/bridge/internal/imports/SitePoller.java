@@ -23,38 +23,48 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Polls one site, and keeps the groups that it has sent. Used on the event loop.
+ * Long-polls one remote site for its instances. Used on the event loop.
  *
- * <p>If a poll fails or is late, the next one goes to the next address on a new connection. A late
- * poll stays open, and the first valid answer ends all others. So neither a dead connection nor
- * TCP's growing wait between two SYNs delays the link.
+ * <p>If a poll fails or is late, another poll goes to the next address on a new connection. The
+ * late poll stays open, and the first valid response cancels all others. Neither a dead connection
+ * nor TCP's connect backoff can therefore delay the link.
  *
- * <p>An exporter in a minority may be cut off from its site. Its answer counts only if no better
- * one comes soon, and the polls go on to the next address.
+ * <p>A remote link node may report that it cannot reach most of its site's instances. Its response
+ * is used only if no other link node gives a better one soon, and polling moves on to the next
+ * address.
  */
 final class SitePoller {
-    /** Time after which a poll is late, in addition to the exporter's wait and two round trips. */
+    /**
+     * How long a response may be overdue before another poll is started. A long poll is due after
+     * the server's wait time plus two round trips.
+     */
     private static final long LATE_MILLIS = 250;
 
     /** Minimum time between two connections to one address, while no poll succeeds. */
     private static final long RETRY_MILLIS = 500;
 
-    /** Minimum time between two connections to an exporter that is connected, but slow. */
+    /**
+     * Minimum time between two connections to a remote link node that accepts connections but
+     * responds slowly.
+     */
     private static final long SLOW_RETRY_MILLIS = 2000;
 
     /**
-     * The number of unanswered polls after which an exporter counts as slow, because more polls
-     * would only add to its load.
+     * The number of unanswered polls after which a remote link node counts as slow. It is then
+     * polled less often, to avoid adding to its load.
      */
     private static final int SLOW_AFTER_POLLS = 3;
 
     /**
-     * How long to keep trying other exporters after a response from one that may be cut off from
-     * most of its site.
+     * How long to keep trying other link nodes of the remote site after one has reported that it
+     * cannot reach most of its instances.
      */
     private static final long MINORITY_MILLIS = 400;
 
-    /** Minimum time between the starts of two polls, and between two looks for an address. */
+    /**
+     * Minimum time between the starts of two polls. It is also the retry interval while a DNS
+     * lookup is pending.
+     */
     private static final long MIN_GAP_MILLIS = 20;
 
     /** Maximum number of open polls. At the limit, the oldest is closed. */
@@ -62,7 +72,10 @@ final class SitePoller {
 
     /** Receives the results of polls. */
     interface Listener {
-        /** Gets a valid answer and all groups. Returns the time to wait before the next poll. */
+        /**
+         * Called with a valid response and the site's complete, updated instances. Returns the time
+         * to wait before the next poll.
+         */
         Duration answered(PollResponse answer, InstanceGroups groups, Duration roundTrip);
 
         void failed(PollFailure failure);
@@ -77,7 +90,10 @@ final class SitePoller {
     private final long session;
     private final List<Connection> open = new ArrayList<>();
 
-    /** When each address was tried since the last valid answer. */
+    /**
+     * The time of the latest connection attempt to each address. The map is cleared after each
+     * valid response.
+     */
     private final Map<Target, Long> triedMillis = new HashMap<>();
 
     private InstanceGroups groups = InstanceGroups.EMPTY;
@@ -86,8 +102,8 @@ final class SitePoller {
     private long roundTripMillis;
 
     /**
-     * Since when the responses have come from exporters that cannot reach most of their instances,
-     * or null if the last response did not.
+     * The time since which every response has had {@link PollResponse#isInMinority} set, or null if
+     * the last response did not.
      */
     private @Nullable Long minoritySinceMillis;
 
@@ -107,7 +123,7 @@ final class SitePoller {
         targets = new LinkAddresses(context, keys.link().urls());
     }
 
-    /** Begins the polls, and ends those that make no progress. */
+    /** Starts polling if necessary, and times out the polls that make no progress. */
     void tick(long nowNanos) {
         List.copyOf(open).forEach(it -> it.checkTimeout(nowNanos));
         // No timer is set on the first tick, or if an earlier step ran out of memory.
@@ -216,7 +232,10 @@ final class SitePoller {
                 new Attempt(connection, poll, groups));
     }
 
-    /** A running poll, with the instance groups whose hashes it has sent. */
+    /**
+     * A poll in progress. It remembers the instances that were known when it was sent, because the
+     * response contains only the differences from them.
+     */
     private final class Attempt implements LinkNetwork.Listener {
         private final Connection connection;
         private final PollRequest poll;
@@ -296,8 +315,9 @@ final class SitePoller {
         }
 
         /**
-         * Applies the changed groups of a response. If a collision of short hashes has hidden a
-         * change, the next response contains all groups.
+         * Merges the changed instance groups of a response, and verifies the overall hash. If a
+         * collision of group hashes has hidden a change, this poll fails and the next response
+         * contains all groups.
          */
         private void take(PollResponse answer) throws PollFailure.Found {
             try {

@@ -36,7 +36,10 @@ public final class SocketLinkNetwork implements LinkNetwork, AutoCloseable {
 
     private final EventLoop loop;
 
-    /** The context that trusts what the JVM trusts. It is used without mutual TLS. */
+    /**
+     * The TLS context with the JVM's default trust store. It is used unless mutual TLS is
+     * configured.
+     */
     private final @Nullable SslContext tls;
 
     private final @Nullable TlsFiles mutualTls;
@@ -108,7 +111,7 @@ public final class SocketLinkNetwork implements LinkNetwork, AutoCloseable {
                     try {
                         loop.execute(() -> listener.accept(result));
                     } catch (RejectedExecutionException e) {
-                        // The links are closed.
+                        // The link node has been closed, so the result is no longer needed.
                     }
                 });
     }

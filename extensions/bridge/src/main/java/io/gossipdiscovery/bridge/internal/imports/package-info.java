@@ -1,4 +1,4 @@
-/** Polls another site, checks its instances, and holds them. */
+/** Polls other sites, validates their instances, and announces them to the local cluster. */
 @NullMarked
 package io.gossipdiscovery.bridge.internal.imports;
 

@@ -94,7 +94,7 @@ public final class Ingress {
                         .withRemote(new Instance.Remote(site, false, false, rounded(all.size())));
         try {
             return ingress.withMetadata(metadata);
-        } catch (IllegalArgumentException e) { // the metadata was at its limit already
+        } catch (IllegalArgumentException e) { // The metadata exceeds its size limit.
             metadata.keySet().retainAll(List.of(SCHEME, SharedMetadata.GRPC_PORT));
             return ingress.withMetadata(metadata);
         }
@@ -108,7 +108,10 @@ public final class Ingress {
         return instances <= MAX_EXACT ? instances : Integer.highestOneBit(instances);
     }
 
-    /** Returns the addresses that must not leave the site. */
+    /**
+     * Returns the internal hosts of an instance and its node, which must not appear in exported
+     * metadata.
+     */
     private static Stream<String> hosts(CatalogEntry entry) {
         Instance instance = entry.instance();
         return Stream.of(

@@ -19,9 +19,9 @@ public final class InstanceGroup {
     private final InstanceGroups.Hash hash;
 
     /**
-     * The instances of a group.
+     * The decoded instances of a group.
      *
-     * @param invalid the number of those that this version does not allow
+     * @param invalid the number of instances that were skipped because they failed validation
      */
     public record Content(List<Instance> instances, int invalid) {}
 

@@ -88,7 +88,11 @@ public final class InstanceGroups {
                 groups.stream().map(it -> new InstanceGroup(it.toBytes())).toList());
     }
 
-    /** Replaces some groups. Throws an {@link IllegalArgumentException} if all are too large. */
+    /**
+     * Returns a copy in which the groups at the given indexes are replaced.
+     *
+     * @throws IllegalArgumentException if the total size would exceed {@link #MAX_BYTES}
+     */
     public InstanceGroups with(Map<Integer, InstanceGroup> changed) {
         if (changed.isEmpty()) {
             return this;
@@ -100,8 +104,8 @@ public final class InstanceGroups {
     }
 
     /**
-     * Returns the groups in which an importer is out of date. If only the overall hash differs, all
-     * groups are returned.
+     * Returns the groups whose hashes differ from those in a poll, keyed by group index. If only
+     * the overall hash differs, all groups are returned.
      */
     public Map<Integer, InstanceGroup> missingIn(PollRequest poll) {
         Map<Integer, InstanceGroup> missing = new TreeMap<>();

@@ -31,10 +31,12 @@ public final class LinkCipher {
     private final List<Key> keys;
 
     /**
-     * A derived key.
+     * An AES key derived from a shared secret, with the two ids that identify it in a message
+     * header.
      *
-     * @param secretId depends only on the secret
-     * @param useId also depends on the kind of message and on both sites
+     * @param secretId identifies the secret
+     * @param useId identifies the combination of secret, message kind, sending site and receiving
+     *     site
      */
     private record Key(int secretId, int useId, SecretKey aes) {}
 
@@ -95,7 +97,7 @@ public final class LinkCipher {
                 && keys.stream().anyMatch(it -> it.secretId == ByteBuffer.wrap(message).getInt(1));
     }
 
-    /** Throws unless the bytes can be a message of this version. */
+    /** Throws if a message is too short or has an unsupported protocol version. */
     public static void checkHead(byte[] message) throws PollFailure.Found {
         if (message.length < HEAD_BYTES + TAG_BYTES) {
             throw new PollFailure.Found(PollFailure.DAMAGED);

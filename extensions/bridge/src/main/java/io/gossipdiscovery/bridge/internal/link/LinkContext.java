@@ -6,9 +6,10 @@ import io.gossipdiscovery.bridge.internal.runtime.Scheduler;
 import java.util.random.RandomGenerator;
 
 /**
- * What every part of the links needs.
+ * The dependencies that all components of a link node share.
  *
- * @param scheduler runs all handlers, timers and watchers, so their state needs no lock
+ * @param scheduler runs all handlers, timers and watchers on one thread, so their state needs no
+ *     lock
  */
 public record LinkContext(
         ClusterNode node,

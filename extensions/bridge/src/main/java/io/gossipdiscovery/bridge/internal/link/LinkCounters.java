@@ -8,23 +8,26 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** Counts what the links do not log. Thread-safe. */
+/** Counts the polls and errors of a link node, which are not logged individually. Thread-safe. */
 public final class LinkCounters {
-    /** What is counted. */
+    /** The events that are counted. */
     public enum Count {
-        /** Own polls that got a valid answer. */
+        /** Polls sent by this node that got a valid response. */
         POLLS_ANSWERED,
-        /** Own polls that failed, for whatever reason. */
+        /** Polls sent by this node that failed for any reason. */
         POLLS_FAILED,
         /** Answers with the status 200 that were altered, repeated or not valid. */
         ANSWERS_INVALID,
         /** Polls of other sites that got an answer. */
         REQUESTS_ANSWERED,
-        /** Requests without the key of a link. */
+        /** Incoming requests that could not be authenticated as coming from a linked site. */
         REQUESTS_DENIED,
-        /** Polls that this node had seen before. */
+        /** Incoming polls that were rejected as replays. */
         REQUESTS_REPLAYED,
-        /** Imports that this node held again or withdrew, because the catalog was wrong. */
+        /**
+         * Imported instances that this node announced again or withdrew, because the catalog
+         * disagreed with the remote site.
+         */
         IMPORTS_REPAIRED
     }
 

@@ -13,7 +13,10 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 
-/** The keys of one link, from a file that may change. One thread reloads, and any may read. */
+/**
+ * The encryption keys of one link, read from a file that may change. Only one thread may call
+ * {@link #reload}, but any thread may use the keys.
+ */
 public final class LinkKeys {
     private static final Logger log = BackgroundLog.getLogger(LinkKeys.class);
     private static final int SECRET_BYTES = 32;
@@ -24,7 +27,10 @@ public final class LinkKeys {
     private volatile Ciphers ciphers;
     private boolean isBroken;
 
-    /** The secrets of the file, and a cipher for each of their four uses. */
+    /**
+     * The secrets in the key file, and the ciphers derived from them for polls and responses in
+     * each direction.
+     */
     public record Ciphers(
             List<byte[]> secrets,
             LinkCipher ownPolls,
@@ -89,7 +95,7 @@ public final class LinkKeys {
                                     .lines()
                                     .toList());
         } catch (IllegalArgumentException e) {
-            return List.of(); // the node warns of that file itself
+            return List.of(); // The node already warns about an unreadable key file.
         }
     }
 

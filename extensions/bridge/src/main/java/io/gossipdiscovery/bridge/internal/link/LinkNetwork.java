@@ -36,7 +36,7 @@ public interface LinkNetwork {
         }
     }
 
-    /** One connection to an exporter, with one request at a time. */
+    /** A connection to a link node of another site, with one request at a time. */
     interface Connection {
         /** Time without progress after which a request fails. */
         Duration TIMEOUT = Duration.ofSeconds(3);
@@ -48,16 +48,22 @@ public interface LinkNetwork {
 
         void send(byte[] message, Listener listener);
 
-        /** Ends a request that makes no progress. Returns whether it has. */
+        /**
+         * Fails the current request if it has made no progress for {@link #TIMEOUT}, and returns
+         * true in that case.
+         */
         boolean checkTimeout(long nowNanos);
 
-        /** Closes the connection. Its listener hears nothing more. */
+        /** Closes the connection without notifying the listener of a pending request. */
         void close();
     }
 
     /** Gets the result of a request, at most once. */
     interface Listener {
-        /** Gets any complete answer, and the time from the request to its first bytes. */
+        /**
+         * Called with a complete response of any status. {@code time} runs from sending the request
+         * to receiving the response headers.
+         */
         void answered(int status, byte[] body, Duration time);
 
         void failed(PollFailure failure);

@@ -44,7 +44,10 @@ final class MessageFields {
         return out.toByteArray();
     }
 
-    /** Runs a reader. Throws an {@link IllegalArgumentException} if the bytes end too early. */
+    /**
+     * Decodes a message with the given function. Throws an {@link IllegalArgumentException} if the
+     * message is truncated.
+     */
     static <T> T read(byte[] bytes, Function<ByteBuffer, T> reader) {
         try {
             return reader.apply(ByteBuffer.wrap(bytes));

@@ -60,7 +60,7 @@ public enum PollFailure {
         return new HttpStatusException(status, body);
     }
 
-    /** Returns the meaning of an answer whose status is not 200. */
+    /** Returns the failure that an HTTP error response stands for. */
     public static PollFailure of(int status, byte[] body) {
         String text = new String(body, StandardCharsets.UTF_8).strip();
         for (PollFailure failure : values()) {

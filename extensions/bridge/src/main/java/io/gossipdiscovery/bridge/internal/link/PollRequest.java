@@ -5,14 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The request of an importer: what it wants, and what it has.
+ * The request with which a link node asks another site for instances. It names the wanted services,
+ * and has hashes of the instances that the sender already knows.
  *
- * @param session a random number that the importer draws at its start
- * @param number grows with each poll of the session
- * @param mayWait whether the exporter waits for a change if both sides agree
- * @param services the wanted names in lower case, the most important first
- * @param hash the {@linkplain InstanceGroups#hash hash} of all that the importer has
- * @param groupHashes one short hash for each group
+ * @param session a random number that the sender chooses at startup
+ * @param number a sequence number within the session
+ * @param mayWait whether the receiver may delay its response until something changes
+ * @param services the wanted service names in lower case, the most important first
+ * @param hash the {@linkplain InstanceGroups#hash hash} of all instances that the sender has
+ *     received
+ * @param groupHashes a short hash of each {@link InstanceGroup}
  */
 public record PollRequest(
         String importer,
@@ -27,7 +29,7 @@ public record PollRequest(
     /** Maximum number of wanted services. With the longest names, a poll has less than 64 kB. */
     public static final int MAX_SERVICES = 400;
 
-    /** Time after which an exporter answers that nothing has changed. */
+    /** How long a long poll waits for a change before it gets a response without changes. */
     public static final Duration WAIT = Duration.ofSeconds(1);
 
     public byte[] write() {

@@ -6,16 +6,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The answer to a {@link PollRequest}, whose session and number it repeats.
+ * The response to a {@link PollRequest}, whose session and sequence number it repeats.
  *
- * @param waitedMillis how long the exporter has kept the poll
- * @param isNew whether the exporter has just joined its cluster, and may lack some members
- * @param isInMinority whether most of the instances are on members that do not reply to the
- *     exporter
- * @param notExported wanted services that the importer may not have
- * @param tooLarge wanted services for which an answer has no room
- * @param hash the hash of all groups, which the importer must get too
- * @param groups those that differ, by their index
+ * @param waitedMillis how long the responding node waited for a change
+ * @param isNew whether the responding node has just joined its cluster, and may not know all
+ *     members
+ * @param isInMinority whether most of the requested instances are on members that the responding
+ *     node cannot reach
+ * @param notExported the requested services that are not exported to the polling site
+ * @param tooLarge the requested services that do not fit into a response
+ * @param hash the hash of all groups, with which the receiver verifies its merged result
+ * @param groups the changed groups, keyed by group index
  */
 public record PollResponse(
         long session,
@@ -28,7 +29,10 @@ public record PollResponse(
         InstanceGroups.Hash hash,
         Map<Integer, InstanceGroup> groups) {
 
-    /** Maximum size of an encrypted answer. The importer closes the connection at a larger one. */
+    /**
+     * Maximum size in bytes of an encrypted response. The polling node closes the connection if a
+     * response is larger.
+     */
     public static final int MAX_BYTES = InstanceGroups.MAX_BYTES + 64 * 1024;
 
     public byte[] write() {

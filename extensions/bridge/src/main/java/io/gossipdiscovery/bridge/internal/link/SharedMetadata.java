@@ -13,8 +13,8 @@ public final class SharedMetadata {
             Pattern.compile(
                     String.join(
                             "|",
-                            // Our own entries, such as the minimum number of instances and the id
-                            // that matches instances during a migration.
+                            // This library's own metadata, such as the minimum number of instances
+                            // and the id that matches instances during a migration.
                             "gossip[._-](?!probe$).*",
                             // Addresses and credentials that monitoring systems use.
                             "(management|prometheus|health|jmx)[._-].*",
@@ -27,15 +27,16 @@ public final class SharedMetadata {
                             // The load balancer weight, which could attract a larger share of the
                             // calls.
                             "weight",
-                            // settings of a gateway's route, and of a gRPC client
+                            // Entries that would configure a gateway route or a gRPC client in the
+                            // other site.
                             "(connect|response)-timeout|grpc_service_config"),
                     Pattern.CASE_INSENSITIVE);
 
     private SharedMetadata() {}
 
     /**
-     * Returns a copy of the metadata without the entries that could affect more than the calls to
-     * this instance.
+     * Returns a copy of the metadata without the entries that must not cross a site boundary, such
+     * as credentials and proxy routing rules.
      */
     public static Map<String, String> of(Map<String, String> metadata) {
         Map<String, String> shared = new HashMap<>(metadata);

@@ -19,15 +19,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The settings of a link node, which come from the options of an agent or the properties of Spring.
- * Create them with {@link #parse}.
+ * The settings of a link node, which come from command line options or Spring properties. Create
+ * them with {@link #parse}.
  *
  * @param name the name of this site
- * @param listen the port that other sites poll. Exports need it
- * @param address the pattern of an {@link Ingress} that is exported in place of the instances
- * @param weightFile the file of the {@link SiteWeight}
+ * @param listen the address at which other sites poll this node. It is required for exporting
+ *     services
+ * @param address the URL pattern of an {@link Ingress} that is exported in place of the instances
+ * @param weightFile the file that contains the {@link SiteWeight}
  * @param tls the files for mutual TLS, which then applies to all links
- * @param links in the order of failover
+ * @param links the links to other sites, in failover order
  */
 public record SiteSettings(
         String name,
@@ -150,14 +151,17 @@ public record SiteSettings(
                 return Path.of(text);
             }
         } catch (InvalidPathException e) {
-            // reported below
+            // Fall through to the exception below.
         }
         throw wrong(
                 "The link to %s needs {key-file}, with the same key in both sites. This command creates a key: openssl rand -base64 32",
                 site);
     }
 
-    /** The error does not quote the text, because it may contain a password. */
+    /**
+     * Parses the URL of a link. The error message does not quote the URL, because it may contain a
+     * password.
+     */
     private static URI url(String site, String text) {
         try {
             URI url = new URI(text);
@@ -170,7 +174,7 @@ public record SiteSettings(
                 return url;
             }
         } catch (URISyntaxException e) {
-            // reported below
+            // Fall through to the exception below.
         }
         throw wrong(
                 "{url} of the link to %s is wrong. Write one such as http://link.example.com:7950, without a password or a query.",

@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The percentage of its usual failover calls that this site takes from other sites. It comes from a
- * file, so that an operator can change it at run time, and a restart does not forget it.
+ * A percentage that scales how much failover traffic other sites send to this site. It is read from
+ * a file, so that an operator can change it at run time and it survives a restart.
  */
 public final class SiteWeight {
 

@@ -1,4 +1,4 @@
-/** The targets for Prometheus. */
+/** Serves Prometheus scrape targets, and the bridge's own health and metrics. */
 @NullMarked
 package io.gossipdiscovery.bridge.internal.prometheus;
 

@@ -4,13 +4,14 @@ import java.time.Duration;
 
 /**
  * The facts that decide whether a bridge may list the services. An incomplete list would replace a
- * client's complete one, whereas an error makes the client keep it.
+ * client's complete one, whereas an error makes the client keep its list.
  *
  * @param isJoining whether the node is still learning the members
- * @param lacksPeers whether the node has seeds, and does not know the cluster behind them
+ * @param lacksPeers whether the node has seeds, but has not found its cluster through them
  * @param lacksMetadata whether the node knows a live member, but not its instances
- * @param servesEureka whether clients register at this bridge
- * @param knowsClients whether it has them from an old server, or from a bridge that is ready
+ * @param servesEureka whether Eureka clients register at this bridge
+ * @param knowsClients whether the bridge has received the existing registrations from a Eureka
+ *     server or another bridge
  * @param isEmpty whether the catalog has no service
  */
 record Readiness(

@@ -25,9 +25,9 @@ import java.util.zip.CRC32;
 /** Collects the facts for {@link Readiness}. A bridge that is ready stays so. Thread-safe. */
 public final class ReadinessTracker {
     /**
-     * The name of the question that asks other bridges whether this one is up to date. It carries a
-     * hash of the registrations that this bridge knows. A bridge answers YES if it is ready and has
-     * the same hash.
+     * The name of the cluster query with which a starting bridge checks that it knows all Eureka
+     * registrations. The query carries a hash of those registrations, and another bridge answers
+     * YES if it is ready and has the same hash.
      */
     private static final String QUESTION = "gossip.bridge.ready";
 
@@ -43,8 +43,8 @@ public final class ReadinessTracker {
     private static final long MAX_WAIT_MILLIS = 2000;
 
     /**
-     * Time for the other nodes to return to a seed that was down. A seed that has just started
-     * knows no service, so finding it is not enough.
+     * How long to wait for the remaining members after finding the first peer. That peer may be a
+     * seed that has just restarted, and knows no services until the other nodes reconnect to it.
      */
     public static final long REUNION_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -86,12 +86,18 @@ public final class ReadinessTracker {
         }
     }
 
-    /** Records that the catalog has the clients of an old server. */
+    /**
+     * Records that the registrations copied from an existing Eureka server have reached the
+     * catalog.
+     */
     public void copied() {
         knowsClients = true;
     }
 
-    /** Asks other bridges with Eureka's API until this one is ready, and answers them. */
+    /**
+     * Starts comparing this bridge's Eureka registrations with those of other bridges until it is
+     * ready, and starts answering the same query from them.
+     */
     public Subscription compareWithOtherBridges() {
         askLater(MIN_WAIT_MILLIS);
         return node.messaging()
@@ -118,7 +124,8 @@ public final class ReadinessTracker {
                                 (from, answer) -> answered(answer),
                                 Duration.ofMillis(MAX_WAIT_MILLIS));
             } catch (IllegalStateException e) {
-                // The node is closed, or has too many questions. The next attempt follows.
+                // The node is closed or has too many pending queries. The next attempt is already
+                // scheduled.
             }
         }
     }
@@ -130,8 +137,8 @@ public final class ReadinessTracker {
     }
 
     /**
-     * Returns a hash of the known registrations. It includes orphans, which a new node learns of
-     * only after another bridge has taken them over.
+     * Returns a hash of the Eureka registrations in the catalog. Registrations whose bridge has
+     * stopped are included, so a new bridge does not match until it has learned of them too.
      */
     private byte[] hash() {
         long sum = 0;

@@ -56,7 +56,7 @@ public final class ClientPortMonitor {
         boolean probe(Lease lease, Consumer<Result> listener);
     }
 
-    /** The probes of one lease. */
+    /** The probe schedule of one registered Eureka client. */
     private static final class Target {
         final Lease lease;
 
@@ -66,7 +66,10 @@ public final class ClientPortMonitor {
         /** The timer for the next probe, or null while a probe is queued or running. */
         @Nullable Subscription timer;
 
-        /** The position of the next probe in the series. */
+        /**
+         * The index of the next delay in {@code SERIES_MILLIS}. Past the end of that array, the
+         * regular interval applies.
+         */
         int step;
 
         Target(Lease lease) {
@@ -95,7 +98,8 @@ public final class ClientPortMonitor {
         if (target != null) {
             hurry(target);
         } else if (lease.instance().canBeProbed()) {
-            // Otherwise, a client that keeps replacing its instances could make the queue grow.
+            // Purge obsolete probes, so that a client that keeps replacing its instances cannot
+            // make the queue grow.
             waiting.removeIf(this::forgetIfUnwanted);
             target = new Target(lease);
             targets.put(lease, target);
@@ -104,8 +108,9 @@ public final class ClientPortMonitor {
     }
 
     /**
-     * Records the connection of a heartbeat or a registration. Returns true if it is new. Then call
-     * {@link #closed} when it ends.
+     * Records the connection on which a heartbeat or a registration has arrived. Returns true if
+     * the connection was not known before, in which case the caller must call {@link #closed} when
+     * it closes.
      */
     public boolean heard(Lease lease, Object connection) {
         Target target = targets.get(lease);

@@ -25,7 +25,10 @@ import java.util.Set;
  * members. Not thread-safe.
  */
 public final class ClusterRegistrations {
-    /** The threshold of self-preservation, which is the same as Eureka's. */
+    /**
+     * Leases stop expiring when more than this percentage of clients are overdue with their
+     * heartbeats. Eureka's self-preservation mode has the same threshold.
+     */
     private static final int MAX_OVERDUE_PERCENT = 15;
 
     private final ClusterNode node;
@@ -47,7 +50,8 @@ public final class ClusterRegistrations {
     }
 
     /**
-     * Returns all that a node would hold if it had to take over the clients of the other bridges.
+     * Returns the instances that this node announces for other processes, plus the Eureka clients
+     * of other bridges, which it may have to take over.
      */
     public static Collection<Instance> withClients(ClusterNode node) {
         Map<Instance.Key, Instance> all = new HashMap<>();
@@ -64,7 +68,10 @@ public final class ClusterRegistrations {
         return node.catalog().all(service).stream().filter(EurekaRegistration::isMarked).toList();
     }
 
-    /** Returns whether the catalog has an instance that no client has registered. */
+    /**
+     * Returns whether the catalog has an instance with this key that was not registered through
+     * Eureka's API.
+     */
     public static boolean hasOtherInstance(Catalog catalog, Instance.Key key) {
         return catalog.all(key.service()).stream()
                 .anyMatch(
@@ -73,7 +80,10 @@ public final class ClusterRegistrations {
                                         && !EurekaRegistration.isMarked(it));
     }
 
-    /** Returns whether another bridge does not reply, or has ended since the last call. */
+    /**
+     * Returns whether another bridge with registered clients is not replying, or has left the
+     * cluster since the last call.
+     */
     boolean hasDeadHolder() {
         Set<NodeId> ended = new HashSet<>(otherHolders);
         otherHolders = new HashSet<>();
@@ -99,7 +109,10 @@ public final class ClusterRegistrations {
         return held.site().isEmpty() && held.metadata().containsKey(EurekaRegistration.MARK);
     }
 
-    /** Returns a client's instance, if the catalog has it from another bridge. */
+    /**
+     * Returns the instance with this key if another bridge announces it for a Eureka client, or
+     * null otherwise.
+     */
     @Nullable Instance heldByOthers(Instance.Key key) {
         return client(key)
                 .filter(it -> !it.node().equals(node.self()))
@@ -146,7 +159,7 @@ public final class ClusterRegistrations {
                 .toList();
     }
 
-    /** Returns whether another bridge holds a client whose heartbeats are not overdue there. */
+    /** Returns whether a Eureka client is renewing its lease on time at another bridge. */
     boolean isRenewedElsewhere(Instance.Key key) {
         return client(key)
                 .filter(it -> !it.node().equals(node.self()) && !it.isOrphan())
@@ -173,8 +186,8 @@ public final class ClusterRegistrations {
     @Nullable Instance memberInstanceOf(Lease lease) {
         for (CatalogEntry entry : node.catalog().all(lease.instance().service())) {
             if (entry.isHeld()) {
-                // Only held instances follow, because the catalog lists the members' own instances
-                // first.
+                // The catalog lists the instances that members have registered for themselves
+                // first, so no later entry can match.
                 break;
             }
             if (lease.isSameAs(entry.instance())) {

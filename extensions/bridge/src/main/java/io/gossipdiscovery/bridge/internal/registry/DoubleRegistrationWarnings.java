@@ -39,29 +39,29 @@ public final class DoubleRegistrationWarnings {
      */
     public void check(EurekaRegistration client) {
         Instance member = cluster.memberInstanceOf(new Lease(client, client.instance()));
-        List<String> lost = member == null ? List.of() : lost(client, member);
+        List<String> missing = member == null ? List.of() : missing(client, member);
         String service = client.instance().service();
-        if (!lost.isEmpty() && logged.size() < MAX_WARNINGS && logged.add(service + lost)) {
+        if (!missing.isEmpty() && logged.size() < MAX_WARNINGS && logged.add(service + missing)) {
             log.warn(
                     "An instance of {} has Eureka's client and the starter. The bridge lists it as a member, so without {}. If callers need that, set it for the starter, too",
                     service,
-                    String.join(", ", lost));
+                    String.join(", ", missing));
         }
     }
 
-    static List<String> lost(EurekaRegistration client, Instance member) {
-        List<String> lost = new ArrayList<>();
+    static List<String> missing(EurekaRegistration client, Instance member) {
+        List<String> missing = new ArrayList<>();
         client.vips().stream()
                 .filter(vip -> !vip.equalsIgnoreCase(member.service()))
                 .distinct()
-                .forEach(vip -> lost.add("the VIP " + vip));
+                .forEach(vip -> missing.add("the VIP " + vip));
         client.instance().metadata().keySet().stream()
                 .filter(name -> !AUTOMATIC.contains(name) && !member.metadata().containsKey(name))
-                .forEach(name -> lost.add("the metadata " + name));
+                .forEach(name -> missing.add("the metadata " + name));
         if (client.instance().status() == InstanceStatus.OUT_OF_SERVICE
                 && member.status() == InstanceStatus.UP) {
-            lost.add("the status OUT_OF_SERVICE");
+            missing.add("the status OUT_OF_SERVICE");
         }
-        return lost;
+        return missing;
     }
 }

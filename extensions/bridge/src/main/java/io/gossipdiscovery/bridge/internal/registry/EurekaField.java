@@ -33,21 +33,27 @@ public enum EurekaField {
     DATA_CENTER("dc"),
     /** The metadata of the data center, as a JSON object. */
     DATA_CENTER_METADATA("aws"),
-    /** The name of the party that has registered the instance. */
+    /** Identifies the token or the IP address of the client that registered the instance. */
     OWNER("by"),
-    /** The application's name as the client has sent it, if a service cannot have that name. */
+    /**
+     * The application name that the client sent, if it had to be sanitized to form a valid service
+     * name.
+     */
     ORIGINAL_APP("app"),
-    /** The id as the client has sent it, if an instance cannot have that id. */
+    /** The instance id that the client sent, if it had to be sanitized for the catalog. */
     ORIGINAL_ID("id"),
     /**
-     * The host name as the client has sent it, if callers with the starter use the IP address
-     * instead.
+     * The host name that the client sent, if the catalog lists a different host, such as the IP
+     * address in place of an invalid name.
      */
     ORIGINAL_HOST("host"),
     /** The metadata that only Eureka's clients see, as a JSON object. */
     PRIVATE_METADATA("meta");
 
-    /** The name in the stored text. Bridges of other versions read it, so it must not change. */
+    /**
+     * The key under which this field is stored in the instance's metadata. Bridges of other
+     * versions read it, so it must not change.
+     */
     final String key;
 
     EurekaField(String key) {
@@ -101,7 +107,7 @@ public enum EurekaField {
         };
     }
 
-    /** Replaces the usual host and port of a URL by {@code *}. */
+    /** Shortens a URL for storage by replacing the instance's own host and port with {@code *}. */
     String shorten(String value, Instance instance) {
         if (!isUrl()) {
             return value;
@@ -117,7 +123,10 @@ public enum EurekaField {
         return stored.replace("//*/", "//" + authority(instance) + "/").replace("/**", "/*");
     }
 
-    /** Returns whether a value leads only to a host that the node at an address may use. */
+    /**
+     * Returns whether the host in a field value, if there is one, is acceptable to the node at the
+     * given address. A loopback host, for example, is refused by a node on the network.
+     */
     boolean allows(String value, Address node) {
         if (this == IP) {
             return Instances.isAllowedHost(value, node);

@@ -20,13 +20,14 @@ import java.util.stream.Stream;
 /**
  * An instance as Eureka's clients see it. Immutable.
  *
- * @param instance has no metadata {@link #MARK}
- * @param fields has every field
+ * @param instance the instance without the {@link #MARK} metadata entry
+ * @param fields the value of every Eureka-specific field, including defaults
  */
 public record EurekaRegistration(Instance instance, Map<EurekaField, String> fields) {
     /**
-     * The metadata that marks a held instance as a client of Eureka's API. Its value contains the
-     * fields that differ from their defaults, such as {@code ip=10.0.0.7 t=1767225600000}.
+     * The metadata key that identifies an instance registered through Eureka's API. Its value
+     * contains the Eureka fields that differ from their defaults, such as {@code ip=10.0.0.7
+     * t=1767225600000}.
      */
     public static final String MARK = Instances.EUREKA_METADATA;
 
@@ -40,7 +41,12 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
                 && entry.instance().metadata().containsKey(MARK);
     }
 
-    /** Returns the instance for the catalog, or throws an {@link IllegalArgumentException}. */
+    /**
+     * Converts this registration to a catalog instance, with the Eureka fields encoded in its
+     * metadata.
+     *
+     * @throws IllegalArgumentException if the metadata becomes too large
+     */
     public Instance pack() {
         StringJoiner mark = new StringJoiner(" ");
         for (EurekaField field : EurekaField.values()) {
@@ -103,10 +109,7 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
                                                         HexFormat.fromHexDigits(it.group(1)))));
     }
 
-    /**
-     * Returns the party of a held instance of this site. If no client has registered it, that is
-     * the bridge itself.
-     */
+    /** Returns the {@link EurekaField#OWNER} of an instance, or "bridge" if none is recorded. */
     static String ownerOf(Instance packed) {
         return storedFields(packed).getOrDefault(EurekaField.OWNER.key, "bridge");
     }
@@ -138,7 +141,7 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
         return get(field).isEmpty() ? fallback : get(field);
     }
 
-    /** Returns a field as a number, or 0 if it is none. */
+    /** Returns a field as a number, or 0 if it is not numeric. */
     public long number(EurekaField field) {
         try {
             return Long.parseLong(get(field));
@@ -159,8 +162,8 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
     }
 
     /**
-     * Returns whether a client whose heartbeat has this {@link EurekaField#DIRTY} must register
-     * again.
+     * Returns whether a heartbeat must make the client register again, because its {@code
+     * lastDirtyTimestamp} is newer than this registration or the status is UNKNOWN.
      */
     boolean isOutdated(long dirty) {
         long known = number(EurekaField.DIRTY);
@@ -186,7 +189,7 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
         return status(get(EurekaField.OVERRIDE));
     }
 
-    /** Returns the status with one of Eureka's names, or UNKNOWN. */
+    /** Parses a Eureka status name. Any other text yields UNKNOWN. */
     public static InstanceStatus status(String name) {
         return switch (name) {
             case "UP", "DOWN", "STARTING", "OUT_OF_SERVICE" -> InstanceStatus.valueOf(name);
@@ -206,8 +209,8 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
     }
 
     /**
-     * Returns this registration with the override of an earlier one. As in Eureka, an override does
-     * not hide that a client is starting or down.
+     * Returns a copy that keeps the status override which an operator set on an earlier
+     * registration. As in Eureka, the override does not replace the status STARTING or DOWN.
      */
     EurekaRegistration after(EurekaRegistration earlier) {
         InstanceStatus override =
@@ -217,8 +220,9 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
     }
 
     /**
-     * Does the same as {@link #after} for a client's request. As in Eureka, a registration cannot
-     * switch between {@code UP} and {@code OUT_OF_SERVICE}, because that is left to an operator.
+     * Returns the registration to store when a client registers again, keeping any status override.
+     * As in Eureka, registering cannot switch between {@code UP} and {@code OUT_OF_SERVICE},
+     * because that is left to an operator.
      */
     EurekaRegistration registeredAfter(EurekaRegistration earlier) {
         boolean keepsStatus = isRunning() && earlier.isRunning();

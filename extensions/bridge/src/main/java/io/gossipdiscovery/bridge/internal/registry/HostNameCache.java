@@ -19,13 +19,15 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Looks host names up in the background. Used on the event loop. */
 public final class HostNameCache implements AutoCloseable {
-    /** Maximum number of names. At the limit, the one that was not used lately is forgotten. */
+    /**
+     * Maximum number of cached host names. At the limit, the least recently used one is dropped.
+     */
     private static final int MAX_NAMES = 8192;
 
     /** Maximum number of lookups at a time. Their threads run only while there is work. */
     private static final int THREADS = 4;
 
-    /** Age of an answer at which its next use starts another lookup. */
+    /** The age after which a cached address is looked up again on its next use. */
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final Map<String, Name> names = new LruMap<>(MAX_NAMES);
@@ -46,13 +48,21 @@ public final class HostNameCache implements AutoCloseable {
         volatile @Nullable InetAddress address;
     }
 
-    /** Creates the cache for the node at an address. */
+    /**
+     * Creates an empty cache.
+     *
+     * @param node the address of the local node, which determines whether names may resolve to
+     *     addresses such as loopback
+     */
     public HostNameCache(Address node) {
         this.node = node;
         threads.allowCoreThreadTimeOut(true);
     }
 
-    /** Returns the last known address of a name or an IP address, or null. Does not block. */
+    /**
+     * Returns the last known IP address of a host, or null if it has not been resolved yet. Does
+     * not block.
+     */
     public @Nullable InetAddress address(String host) {
         InetAddress literal = literal(host);
         if (literal != null) {

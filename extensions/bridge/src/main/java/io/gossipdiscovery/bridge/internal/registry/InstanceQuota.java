@@ -11,20 +11,25 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Shares the instances that a node can hold among its parties, which are tokens, addresses and
- * links. A party may grow to 80 % of what the others have left. So one party alone gets 2,048
- * instances, no party can fill the node, and nothing that was accepted has to be evicted. This is
- * the dynamic threshold with which switches share their buffers (Choudhury and Hahne, 1998). Not
- * thread-safe.
+ * Limits how many instances a node announces on behalf of each party, meaning a token, a client
+ * address or a site link. A party may use 80 % of the capacity that the others have left. A single
+ * party thus gets 2,048 instances, no party can fill the node, and no accepted instance has to be
+ * evicted. Network switches share their buffers by the same dynamic threshold (Choudhury and Hahne,
+ * 1998). Not thread-safe.
  */
 public final class InstanceQuota {
 
-    /** The number of ordinary instances that a node can hold. */
+    /**
+     * The number of normal-sized instances that a node can announce on behalf of other processes.
+     */
     public static final int TOTAL = Instances.MAX_HELD;
 
     private static final double SHARE = 0.8;
 
-    /** An instance with more bytes or metadata entries than these counts as more than one. */
+    /**
+     * The encoded size in bytes up to which an instance counts as one unit of the quota. A larger
+     * instance counts proportionally more.
+     */
     private static final double ORDINARY_BYTES = (double) Instances.MAX_HELD_BYTES / TOTAL;
 
     private static final double ORDINARY_ENTRIES = 20;
@@ -49,14 +54,14 @@ public final class InstanceQuota {
         return Math.max(1, Math.ceil(size * 64) / 64);
     }
 
-    /** Returns the size to which a party may grow while all others together have this size. */
+    /** Returns the quota of one client or site link, given how much all the others use together. */
     public static double shareBeside(double others) {
         return SHARE * (TOTAL - others);
     }
 
     /**
-     * Returns by how much a party may grow, given the {@link #usage} of all. The result may be
-     * negative.
+     * Returns the remaining quota of a client or site link, given everyone's {@link #usage}. The
+     * result may be negative.
      */
     static double roomOf(String party, Map<String, Double> usage) {
         return room(usage.getOrDefault(party, 0.0), free(usage));
@@ -70,7 +75,7 @@ public final class InstanceQuota {
         return TOTAL - usage.values().stream().mapToDouble(it -> it).sum();
     }
 
-    /** Returns the total size of each party's instances. */
+    /** Returns the quota that the instances use, summed by {@linkplain #partyOf owner}. */
     public Map<String, Double> usage(Collection<Instance> instances) {
         Map<Instance, Use> earlier = measured;
         measured = new IdentityHashMap<>(instances.size());
@@ -84,8 +89,8 @@ public final class InstanceQuota {
     }
 
     /**
-     * Returns a party whose quota has no room for another instance like its existing ones. Links
-     * are skipped, because they report this themselves.
+     * Returns the name of a client whose quota has no room for another instance like its existing
+     * ones. Site links are skipped, because they report a full quota themselves.
      */
     Optional<String> fullParty(Collection<Instance> instances) {
         Map<String, Double> usage = usage(instances);
@@ -98,7 +103,10 @@ public final class InstanceQuota {
                 .min(Comparator.naturalOrder());
     }
 
-    /** Returns the name of the party for which a node holds an instance. */
+    /**
+     * Returns the name of the owner whose quota an instance counts against: the site link that
+     * imported it, or the client that registered it.
+     */
     public static String partyOf(Instance held) {
         return held.site()
                 .map(site -> "link-" + site)

@@ -5,32 +5,46 @@ import io.gossipdiscovery.model.Instance;
 
 import org.jspecify.annotations.Nullable;
 
-/** What one bridge knows about one client. Times are seconds of the {@link LeaseClock}. */
+/**
+ * The lease of one Eureka client at this bridge, with its registration and probe results. Times are
+ * seconds of the {@link LeaseClock}.
+ */
 public final class Lease {
-    /** The shortest lease of a client that may be talking to another server. */
+    /**
+     * The minimum lease duration for a client that may still be sending its heartbeats to another
+     * bridge or Eureka server.
+     */
     static final long GRACE_SECONDS = 90;
 
     /** The longest lease. A client that asks for more gets this. */
     static final long MAX_SECONDS = 3600;
 
     /**
-     * How long a client that was also a member stays unlisted after its node has gone, which gives
-     * it time to finish shutting down.
+     * For an application that uses both Eureka and gossip, how long its Eureka registration stays
+     * hidden after its gossip node has left. This gives the application time to finish shutting
+     * down.
      */
     static final long STOP_SECONDS = 30;
 
     /**
-     * How long a bridge announces an instance as expired or unreachable before it stops holding it.
+     * The minimum time for which a bridge announces an instance as expired or unreachable before
+     * dropping it, so that other nodes can react.
      */
     static final long SETTLE_SECONDS = 2;
 
-    /** The metadata that the starter puts into both of an application's registrations. */
+    /**
+     * The metadata key of an id that is the same in an application's Eureka and gossip
+     * registrations.
+     */
     private static final String GOSSIP_ID = "gossip-id";
 
     final PortState port = new PortState();
     final String ip;
 
-    /** How the node holds the instance, or null if it does not. */
+    /**
+     * The state in which this bridge announces the instance to the cluster, or null if it does not
+     * announce the instance.
+     */
     @Nullable Holding holding;
 
     /**
@@ -40,8 +54,8 @@ public final class Lease {
     boolean isDormant;
 
     /**
-     * Whether the client is known only from the list of an old Eureka server, and has not contacted
-     * this bridge.
+     * Whether the registration was copied from an existing Eureka server, and the client has not
+     * contacted this bridge itself.
      */
     boolean isOnlyCopied;
 
@@ -57,10 +71,15 @@ public final class Lease {
     /** Self-preservation keeps the lease from running out before this time. */
     private long preservedSeconds;
 
-    /** When {@link #holding} last changed. */
+    /**
+     * The lease clock time at which the instance's announced state, {@link #holding}, last changed.
+     */
     private long changedSeconds;
 
-    /** When the client was last seen as a member of the cluster, or null if it is none. */
+    /**
+     * When the Eureka client was last seen to be a gossip member as well, or null if it is not a
+     * member.
+     */
     private @Nullable Long memberSeconds;
 
     Lease(EurekaRegistration registration, Instance packed) {
@@ -73,7 +92,7 @@ public final class Lease {
         return Math.max(1, Math.min(MAX_SECONDS, registration.number(EurekaField.LEASE_SECONDS)));
     }
 
-    /** Returns the instance as the node holds it. */
+    /** Returns the instance in its catalog form, with the Eureka fields encoded in its metadata. */
     public Instance instance() {
         return packed;
     }
@@ -139,7 +158,10 @@ public final class Lease {
         return now > Math.max(preservedSeconds, endSeconds + durationSeconds) + 1;
     }
 
-    /** Returns how the node should hold the instance, or null if it should not. */
+    /**
+     * Returns the state in which the instance should be announced, given its heartbeats and probes,
+     * or null if it should not be announced.
+     */
     @Nullable Holding wanted(long now) {
         if (isMember() || isDormant) {
             return null;
@@ -158,7 +180,10 @@ public final class Lease {
         changedSeconds = now;
     }
 
-    /** Returns whether the other nodes have had time to learn of the last change, and to react. */
+    /**
+     * Returns whether the other nodes have had time to react to the last change of the instance's
+     * announced state.
+     */
     boolean isSettled(long now) {
         return now - changedSeconds > SETTLE_SECONDS;
     }
@@ -171,7 +196,10 @@ public final class Lease {
         return memberSeconds != null;
     }
 
-    /** Returns whether a member's own instance of the same service takes the client's place. */
+    /**
+     * Returns whether an instance that a member has registered through gossip is the same
+     * application as this Eureka client, judging by its id, address or gossip id.
+     */
     boolean isSameAs(Instance own) {
         boolean isSameHost = own.host().equalsIgnoreCase(packed.host()) || own.host().equals(ip);
         return own.id().equals(packed.id())

@@ -10,14 +10,17 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Decides which failed probes a bridge believes. A firewall in front of the bridge looks like the
- * end of all its clients, so the first failure of a port makes the bridge probe others at once. It
- * believes the failure only if it reaches at least as many ports as it has lost.
+ * Decides whether a failed port probe means that a client has stopped. A firewall in front of the
+ * bridge would make all clients look dead, so the first failure of a port triggers probes of other
+ * clients. The failure is confirmed only if at least as many ports are reachable as are failing.
  *
  * <p>This class has no clock, does no I/O and is not thread-safe.
  */
 final class PortProbeEvaluator {
-    /** The number of other ports that are probed at once if one begins to fail. */
+    /**
+     * How many other clients are probed immediately when a port begins to fail, to rule out a fault
+     * in the bridge's own network.
+     */
     private static final int WITNESSES = 32;
 
     private final Collection<Lease> leases;
@@ -32,7 +35,7 @@ final class PortProbeEvaluator {
     /**
      * Creates the evaluator for the clients of one bridge.
      *
-     * @param leases a live view
+     * @param leases the registry's leases, as a collection that reflects later changes
      */
     PortProbeEvaluator(Collection<Lease> leases, Consumer<Lease> probeNow) {
         this.leases = leases;
@@ -75,14 +78,14 @@ final class PortProbeEvaluator {
             }
         }
         hasOpenCases = !failing.isEmpty();
-        // Ignore clients that closed their connection just as their port began to refuse. They have
-        // really stopped, because a firewall would not cause both.
-        int lost = (int) failing.stream().filter(it -> !it.port.hasDisconnected()).count();
+        // Count the failures that a firewall could explain. A client that closed its connection
+        // just as its port began to refuse is not counted, because it has really stopped.
+        int unexplained = (int) failing.stream().filter(it -> !it.port.hasDisconnected()).count();
         int unknown = Math.max(0, Math.min(WITNESSES, working) - reached);
         // A single failure is accepted without a working port to compare with, unless ports that
         // were never reachable suggest a firewall.
-        boolean isCredible = lost + unknown <= Math.max(hasUnreached ? 0 : 1, reached);
-        suspectsItself = lost > Math.max(1, working);
+        boolean isCredible = unexplained + unknown <= Math.max(hasUnreached ? 0 : 1, reached);
+        suspectsItself = unexplained > Math.max(1, working);
 
         List<Lease> judged = new ArrayList<>();
         for (Lease it : failing) {

@@ -8,11 +8,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What the probes of one client's port have shown. {@link PortProbeEvaluator} decides whether to
- * believe a failure.
+ * The results of probing one Eureka client's port. {@link PortProbeEvaluator} decides whether a
+ * failure is confirmed.
  *
- * <p>A failure counts only after a probe has worked. The bridge may be unable to reach a client
- * that callers reach, and Spring registers a moment before its web server listens.
+ * <p>Failures normally count only after a probe has succeeded, because the bridge may be unable to
+ * reach a client that callers can reach, and because Spring registers shortly before its web server
+ * listens.
  */
 final class PortState {
     /**

@@ -32,15 +32,16 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The leases of one bridge. Makes its node hold the instances that should be listed. Has no clock,
- * does no I/O and is not thread-safe.
+ * Manages the leases of the Eureka clients at one bridge, and announces their instances to the
+ * cluster. It has no clock, does no I/O and is not thread-safe.
  *
- * <p>Bridges share only the catalog. Each has a lease of its own for the clients that talk to it,
- * and says in the {@link Holding} of its copy what it knows. The most favorable state wins. Missing
- * heartbeats or failed probes at one bridge therefore make an instance at worst a last resort,
- * which each node then checks for itself. Only an explicit request removes it from all bridges.
+ * <p>Bridges share only the catalog. Each bridge keeps its own leases, and announces each instance
+ * with a {@link Holding} state that reflects the heartbeats and probes it has seen. If bridges
+ * disagree, the healthiest state wins. Missed heartbeats or failed probes at one bridge therefore
+ * only demote an instance to a last resort, whose port each node then checks. Only an explicit
+ * request removes an instance from all bridges.
  *
- * <p>If the node cannot hold an instance, a method throws a {@link HttpStatusException} and changes
+ * <p>If the node is full or stopping, a method throws a {@link HttpStatusException} and changes
  * nothing.
  */
 public final class Registry {
@@ -63,15 +64,15 @@ public final class Registry {
             Collections.newSetFromMap(new LruMap<>(InstanceQuota.TOTAL));
 
     /**
-     * Limits the leases whose instances are not announced. At the limit, one is dropped, and its
-     * client has to register again.
+     * Limits the number of leases that are kept for instances which this bridge does not currently
+     * announce. At the limit, a lease is dropped, and its client has to register again.
      */
     private final FairLimit<Instance.Key> unlisted =
             new FairLimit<>(InstanceQuota.TOTAL, this::forget);
 
-    private final InstanceQuota capacity = new InstanceQuota();
+    private final InstanceQuota quota = new InstanceQuota();
 
-    private final PortProbeEvaluator verdicts;
+    private final PortProbeEvaluator probeEvaluator;
 
     /** Whether self-preservation keeps leases from expiring. */
     private boolean isPreserving;
@@ -92,14 +93,14 @@ public final class Registry {
         this.counters = counters;
         this.notProbed = notProbed;
         this.probeNow = probeNow;
-        verdicts = new PortProbeEvaluator(leases.values(), probeNow);
+        probeEvaluator = new PortProbeEvaluator(leases.values(), probeNow);
         cluster = new ClusterRegistrations(node);
         clock = new LeaseClock(nowNanos);
     }
 
     /**
-     * Registers a client. As in Eureka, a registration that arrives after a newer one only renews
-     * that.
+     * Registers a client. As in Eureka, if a newer registration is already stored, that
+     * registration is kept and its lease is renewed.
      *
      * @throws IllegalArgumentException if the registration is too large, or its host is not allowed
      */
@@ -122,25 +123,27 @@ public final class Registry {
     }
 
     /**
-     * Renews a lease, also of an instance that only another bridge holds.
+     * Renews a client's lease, or creates one if the client has so far been registered only at
+     * another bridge.
      *
-     * @param dirty the client's {@link EurekaField#DIRTY}, or 0
-     * @return null if the client must register again
+     * @param dirty the client's {@code lastDirtyTimestamp}, or 0
+     * @return the lease, or null if the client must register again
      */
     public @Nullable Lease renew(Instance.Key key, long dirty) {
         EurekaRegistration known = find(key);
         if (known == null || known.isOutdated(dirty)) {
             return null;
         }
-        // Another bridge's version of the registration may differ after a network partition.
+        // Also check another bridge's version of the registration, which may differ after a network
+        // partition.
         Instance theirs = cluster.heldByOthers(key);
         if (theirs != null && EurekaRegistration.unpack(theirs).isOutdated(dirty)) {
             return null;
         }
         Lease lease = leases.containsKey(key) ? leases.get(key) : put(known);
         if (lease.isDormant) {
-            // Check the quota again, because the party may have used it for another instance in the
-            // meantime.
+            // Check the quota again, because other instances may have used it up while this one was
+            // not listed.
             requireRoom(known);
         }
         heard(lease);
@@ -149,7 +152,7 @@ public final class Registry {
     }
 
     /**
-     * Replaces a registration in the name of an operator.
+     * Replaces a stored registration, for example when an operator changes its status or metadata.
      *
      * @throws IllegalArgumentException if the registration is too large, or its host is not allowed
      */
@@ -168,10 +171,11 @@ public final class Registry {
     }
 
     /**
-     * Registers or renews a client that an old server lists.
+     * Registers or renews a client that was copied from an existing Eureka server. An unchanged
+     * entry does not bring back a client that this bridge has removed, because Eureka may list a
+     * stopped client for a long time.
      *
-     * @param before what that server listed the last time. If nothing has changed, a client that
-     *     has ended here does not come back: the server may list it for a long time
+     * @param before the client's entry in the previous copy, or null
      * @throws IllegalArgumentException if the registration is too large, or its host is not allowed
      */
     public void copy(EurekaRegistration sent, @Nullable Instance before) {
@@ -191,7 +195,7 @@ public final class Registry {
             heard(lease);
             replaceOthersAtAddress(lease);
         } else if (old != null && old.port.verdict != Verdict.NONE) {
-            // Unlike a heartbeat, an entry in the old server's list does not override a failed
+            // Unlike a heartbeat, an entry copied from a Eureka server does not override a failed
             // probe.
             lease = old;
         } else {
@@ -203,7 +207,10 @@ public final class Registry {
         }
     }
 
-    /** Drops a client that an old server no longer lists, unless it has come to this bridge. */
+    /**
+     * Drops a copied registration that the Eureka server no longer lists, unless the client has
+     * since contacted this bridge.
+     */
     public void endCopy(Instance.Key key) {
         if (leases.containsKey(key) && leases.get(key).isOnlyCopied) {
             release(key);
@@ -211,36 +218,38 @@ public final class Registry {
     }
 
     /**
-     * Returns a party of the bridge that has no room for a further instance like its largest one.
+     * Returns the name of a client whose quota has no room for another instance as large as its
+     * largest one.
      */
     public Optional<String> fullParty() {
-        return capacity.fullParty(ClusterRegistrations.withClients(node));
+        return quota.fullParty(ClusterRegistrations.withClients(node));
     }
 
     /**
-     * Throws a {@link HttpStatusException} if a registration would make its party grow beyond its
-     * share.
+     * Throws a {@link HttpStatusException} if a registration would exceed its owner's {@link
+     * InstanceQuota}.
      */
     public void requireRoom(EurekaRegistration registration) {
         Instance next = registration.pack();
         String party = InstanceQuota.partyOf(next);
         Collection<Instance> all = ClusterRegistrations.withClients(node);
-        double growth =
+        double addedSize =
                 InstanceQuota.sizeOf(next)
                         - all.stream()
                                 .filter(it -> it.key().equals(next.key()))
                                 .mapToDouble(InstanceQuota::sizeOf)
                                 .sum();
-        if (growth > 0 && growth > InstanceQuota.roomOf(party, capacity.usage(all))) {
+        if (addedSize > 0 && addedSize > InstanceQuota.roomOf(party, quota.usage(all))) {
 
             throw full(party + " has used up its share of the capacity");
         }
     }
 
     /**
-     * Removes registrations from all bridges, and returns their number.
+     * Removes the matching registrations from all bridges, and returns their number.
      *
-     * @param isRevoked gets each instance, with its client's credential if this bridge knows that
+     * @param isRevoked tests an instance and the hash of its client's token, which is empty if this
+     *     bridge does not know it
      */
     public int revoke(BiPredicate<Instance, String> isRevoked) {
         List<Instance.Key> keys =
@@ -263,7 +272,10 @@ public final class Registry {
         return keys.size();
     }
 
-    /** Returns what a client has registered at any bridge, also if this one does not list it. */
+    /**
+     * Returns a client's registration at this or any other bridge, even if it is not currently
+     * listed, or null if there is none.
+     */
     public @Nullable EurekaRegistration find(Instance.Key key) {
         Lease lease = leases.get(key);
         Instance known =
@@ -280,19 +292,25 @@ public final class Registry {
         return isNew ? find(key) : findMember(key);
     }
 
-    /** Returns the registration of a client that is listed as a member instead. */
+    /**
+     * Returns the registration of a Eureka client that is also a gossip member, or null for any
+     * other client.
+     */
     public @Nullable EurekaRegistration findMember(Instance.Key key) {
         return leases.containsKey(key) && leases.get(key).isMember() ? find(key) : null;
     }
 
-    /** Takes over the clients of bridges that have ended, and hides those that are members. */
+    /**
+     * Takes over the Eureka clients of bridges that have stopped, and hides the registrations of
+     * clients that are also gossip members.
+     */
     public void catalogChanged() {
         for (CatalogEntry entry : ClusterRegistrations.clients(node.catalog())) {
             Instance theirs = entry.instance();
             if (entry.isOrphan()) {
                 if (isDoubted(entry)) {
-                    // Do not take this instance over. Each node checks its port until the client
-                    // makes contact again.
+                    // The stopped bridge considered this instance expired or unreachable, so do not
+                    // take it over. Each node checks its port until the client makes contact again.
                     continue;
                 }
                 Lease lease = leases.get(theirs.key());
@@ -392,7 +410,8 @@ public final class Registry {
     }
 
     /**
-     * Returns whether the bridge has announced a failed port for long enough to release its copy.
+     * Returns whether this bridge has announced an instance as unreachable for long enough, and
+     * should stop announcing it.
      */
     private boolean isGivenUp(Lease lease) {
         long now = clock.seconds();
@@ -428,7 +447,7 @@ public final class Registry {
         if (lease.isEnded) {
             return;
         }
-        verdicts.probed(lease, result, nowNanos).forEach(this::believeFailure);
+        probeEvaluator.probed(lease, result, nowNanos).forEach(this::believeFailure);
         if (result == TcpProbe.Result.ACCEPTED) {
             lease.isDormant &= lease.port.verdict != Verdict.NONE;
             if (lease.isExpired() && cluster.unreachableForOthers().contains(lease.instance())) {
@@ -440,8 +459,8 @@ public final class Registry {
         } else if (!lease.port.hasWorked()
                 && lease.port.verdict == Verdict.NONE
                 && (lease.isDormant || cluster.unreachableForOthers().contains(lease.instance()))) {
-            // This bridge has never reached the client, so it adopts the verdict of a bridge that
-            // has.
+            // This bridge has never reached the client either, so accept the other bridge's report
+            // that the port is unreachable.
             lease.port.verdict = Verdict.REFUSED;
             believeFailure(lease);
         }
@@ -467,7 +486,7 @@ public final class Registry {
      * not.
      */
     public Optional<String> suspicion() {
-        if (verdicts.suspectsItself()) {
+        if (probeEvaluator.suspectsItself()) {
             return Optional.of(
                     "It cannot connect to most of its clients. Check the firewall between them.");
         }
@@ -499,7 +518,10 @@ public final class Registry {
         return new EurekaRegistration(allowed.instance().withMetadata(metadata), allowed.fields());
     }
 
-    /** Reads a registration from the catalog, where any member could have put it. */
+    /**
+     * Decodes a registration from the catalog and replaces any disallowed addresses, because any
+     * member could have written it.
+     */
     private EurekaRegistration unpack(Instance packed) {
         return EurekaRegistration.unpack(packed).withAllowedAddresses(node.self().address());
     }
@@ -550,7 +572,10 @@ public final class Registry {
         apply(lease);
     }
 
-    /** Holds or drops the instance, so that the node agrees with the lease. */
+    /**
+     * Announces the instance in the state that {@link Lease#wanted} returns, or withdraws it from
+     * the cluster if that is null.
+     */
     private void apply(Lease lease) {
         Holding wanted = lease.wanted(clock.seconds());
         if (wanted == lease.holding) {
@@ -610,7 +635,10 @@ public final class Registry {
         }
     }
 
-    /** Returns false, and forgets the lease, if another bridge has changed or removed its copy. */
+    /**
+     * Returns whether a lease is still valid. If another bridge has changed or removed the
+     * registration, the lease is discarded.
+     */
     private boolean isCurrent(Lease lease) {
         Instance.Key key = lease.instance().key();
         if (!lease.isEnded && node.held().get(key).isEmpty()) {
@@ -625,7 +653,10 @@ public final class Registry {
         return !lease.isEnded;
     }
 
-    /** Announces a registration again if an older one, at a slow bridge, has taken its place. */
+    /**
+     * Announces this bridge's registration again if a slow bridge has overwritten it with an older
+     * version.
+     */
     private void keepIfNewer(Lease lease, @Nullable Instance theirs) {
         if (theirs != null && lease.isListed() && !theirs.equals(lease.instance())) {
             EurekaRegistration ours = EurekaRegistration.unpack(lease.instance());

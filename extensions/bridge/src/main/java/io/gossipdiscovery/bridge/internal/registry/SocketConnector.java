@@ -55,7 +55,8 @@ public final class SocketConnector implements ClientPortMonitor.Connector {
         connect.addListener(
                 done -> {
                     Result result = connect.isSuccess() ? close(connect) : failure(done.cause());
-                    // If Netty cannot open a socket, it calls this on another thread.
+                    // Switch to the event loop, because Netty calls this listener on another thread
+                    // if it cannot open a socket.
                     if (!loop.isShuttingDown()) {
                         loop.execute(() -> listener.accept(result));
                     }

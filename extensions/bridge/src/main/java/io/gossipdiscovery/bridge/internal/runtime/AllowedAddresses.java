@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Looks up the host of an instance, so that a name cannot lead the bridge to an address that the
- * instance could not have registered.
+ * Resolves the host name of an instance and filters out addresses that may not be registered
+ * directly, such as link-local ones. A host name therefore cannot bypass that restriction.
  */
 public final class AllowedAddresses {
     private AllowedAddresses() {}
 
     /**
-     * Returns the addresses of a name that a node accepts. Blocks.
+     * Resolves a host name, and returns the addresses that are allowed for an instance. Blocks.
      *
-     * @param node the address of that node
-     * @throws UnknownHostException if the name has no such address
+     * @param node the address of the local node
+     * @throws UnknownHostException if the name has no allowed address
      */
     public static List<InetAddress> of(String name, Address node) throws UnknownHostException {
         List<InetAddress> allowed =

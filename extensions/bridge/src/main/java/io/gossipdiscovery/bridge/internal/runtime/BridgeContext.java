@@ -5,9 +5,10 @@ import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.netty.channel.EventLoop;
 
 /**
- * What every part of a bridge needs.
+ * The dependencies that all components of a bridge share.
  *
- * @param loop runs all handlers, timers and watchers, so their state needs no lock. Must not block
+ * @param loop runs all handlers, timers and watchers, so their state needs no lock. It must never
+ *     be blocked
  */
 public record BridgeContext(
         GossipDiscovery node, BridgeConfig config, EventLoop loop, BridgeCounters counters) {}

@@ -6,13 +6,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** Counts what a bridge does not log, because strangers could fill the log with it. Thread-safe. */
+/**
+ * Counts a bridge's requests and errors. They are not logged individually, because unauthenticated
+ * clients could flood the log. Thread-safe.
+ */
 public final class BridgeCounters {
-    /** What is counted. */
+    /** The events that are counted. */
     public enum Count {
-        /** Leases that ended without a heartbeat at this bridge. */
+        /** Leases that expired because this bridge received no heartbeats. */
         EUREKA_EXPIRED,
-        /** Instances for which the node had no room. */
+        /** Instances that were refused because a quota or the node's capacity was used up. */
         EUREKA_FULL,
         /** Registrations that were refused for any reason. */
         EUREKA_REFUSED,
@@ -20,9 +23,9 @@ public final class BridgeCounters {
          * Registrations in which an IP address or a URL was replaced, because it was not allowed.
          */
         EUREKA_REWRITTEN,
-        /** Instances that were removed because their port refused. */
+        /** Instances that were marked unreachable because their port refused connections. */
         PROBE_REFUSED,
-        /** Instances that were removed because their port did not reply. */
+        /** Instances that were marked unreachable because connections to their port timed out. */
         PROBE_SILENT,
         /** Probes that the bridge could not start, for example without a file descriptor. */
         PROBE_ERRORS,
@@ -34,13 +37,13 @@ public final class BridgeCounters {
         HTTP_DENIED,
         /** Requests that were delayed, because their address had sent too many wrong tokens. */
         HTTP_THROTTLED,
-        /** Connections that were closed at a limit. */
+        /** HTTP connections that were closed because of a resource limit or a timeout. */
         HTTP_DROPPED,
         /** Requests that failed because of a fault in the bridge. */
         HTTP_ERRORS,
         /** Queries that got an answer. */
         DNS_QUERIES,
-        /** Queries that were not answered, and connections that were closed, at a limit. */
+        /** DNS queries and connections that were dropped because a limit was exceeded. */
         DNS_DROPPED,
         /** Queries that failed because of a fault in the bridge. */
         DNS_ERRORS,
@@ -50,7 +53,7 @@ public final class BridgeCounters {
 
     private final AtomicLongArray counts = new AtomicLongArray(Count.values().length);
 
-    /** Counts one, and returns the sum. */
+    /** Increments a counter and returns its new value. */
     public long add(Count count) {
         return counts.incrementAndGet(count.ordinal());
     }

@@ -4,8 +4,9 @@ import io.gossipdiscovery.GossipDiscovery;
 
 /**
  * Decides whether a bridge has found its cluster, and may therefore answer that a service does not
- * exist. While a seed is missing and no application has been seen, it may know only other bridges.
- * It then answers with an error, so that clients keep their addresses. Thread-safe.
+ * exist. While a seed is missing and no application has been seen, the bridge may know only other
+ * bridges. It then answers queries for unknown services with an error, so that clients keep their
+ * cached addresses. Thread-safe.
  */
 public final class ClusterJoinCheck {
 
@@ -14,7 +15,7 @@ public final class ClusterJoinCheck {
 
     public ClusterJoinCheck(GossipDiscovery node) {
         this.node = node;
-        // On one machine, most of the default seeds are always missing.
+        // Skip the check on loopback, where most of the default seed ports are always unused.
         isOver = node.self().address().isLoopback();
     }
 

@@ -12,8 +12,8 @@ import io.gossipdiscovery.model.NodeId;
 import java.util.List;
 
 /**
- * What the registry and the links need of their node, so that they also run in the simulator.
- * {@link GossipDiscovery} and its diagnostics describe the methods.
+ * The subset of {@link GossipDiscovery} and its diagnostics that the Eureka registry and the site
+ * links use. The simulator provides its own implementation.
  */
 public interface ClusterNode {
     NodeId self();
@@ -37,7 +37,7 @@ public interface ClusterNode {
     /** Returns whether one of the seeds is not a member. */
     boolean lacksSeed();
 
-    /** Returns the instances that have ended lately. */
+    /** Returns the instances that were recently removed from the catalog. */
     List<Instance> endedInstances();
 
     static ClusterNode of(GossipDiscovery node) {

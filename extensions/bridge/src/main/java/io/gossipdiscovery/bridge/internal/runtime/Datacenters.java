@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The sites as Consul's datacenters. Not thread-safe. */
+/** Maps between site names and Consul datacenter names. Not thread-safe. */
 public final class Datacenters {
     private final BridgeConfig config;
     private List<String> others = List.of();
@@ -40,14 +40,17 @@ public final class Datacenters {
         return config.hasDatacenter() ? config.datacenter() : home.orElse(config.datacenter());
     }
 
-    /** Returns the own name, and then the other sites in the order of failover. */
+    /**
+     * Returns all datacenter names: the local one first, and then the other sites in failover
+     * order.
+     */
     public List<String> all() {
         return Stream.concat(Stream.of(own()), others.stream()).distinct().toList();
     }
 
     /**
-     * Returns the site that a name in lower case stands for, or null if it is unknown. Returns an
-     * empty string for this cluster if it is no site.
+     * Returns the site for a lower-case datacenter name, or null if the name is unknown. The local
+     * datacenter yields an empty string if this cluster has no site name.
      */
     public @Nullable String siteOf(String datacenter) {
         if (datacenter.equals(config.datacenter()) || home.equals(Optional.of(datacenter))) {

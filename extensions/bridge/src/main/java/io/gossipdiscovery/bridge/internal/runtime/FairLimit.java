@@ -9,9 +9,10 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * Limits the total weight of items, such as connections or buffers, that belong to several parties.
- * Above the limit, the party with the highest weight loses its oldest item. So a party that floods
- * a server displaces only its own items. A single item may exceed the limit. Not thread-safe.
+ * Limits the total weight of items, such as connections or buffers, that belong to several owners
+ * (parties). Above the limit, the oldest item of the owner with the highest total is evicted, so a
+ * client that floods a server displaces only its own items. A single item may exceed the limit. Not
+ * thread-safe.
  */
 public final class FairLimit<T> {
 
@@ -44,7 +45,10 @@ public final class FairLimit<T> {
         this.evict = evict;
     }
 
-    /** Adds an item or changes its weight. The item keeps its age unless its party changes. */
+    /**
+     * Adds an item or changes its weight. An existing item keeps its place in the eviction order
+     * unless its owner, {@code party}, changes.
+     */
     public void put(Object party, T item, long weight) {
         if (byItem.get(item) != byParty.get(party)) {
             remove(item);

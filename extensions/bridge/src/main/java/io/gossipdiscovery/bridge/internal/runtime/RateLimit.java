@@ -33,8 +33,8 @@ public final class RateLimit {
     }
 
     public void spend(Object address, long units, long nowNanos) {
-        // The debt is capped, so that one large cost, such as a pause of the process, does not
-        // keep a party over its limit for long.
+        // The cost is capped, so that one large value, such as a pause of the process, does not
+        // keep a client over its limit for long.
         long cost = Math.min(burstNanos, (long) (units * nanosPerUnit));
         fullNanos.put(address, nowNanos + debtNanos(address, nowNanos) + cost);
     }

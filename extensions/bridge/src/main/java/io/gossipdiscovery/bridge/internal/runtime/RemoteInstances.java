@@ -11,7 +11,10 @@ import java.util.Set;
 public final class RemoteInstances {
     private RemoteInstances() {}
 
-    /** Returns the listed services, and the imports that the catalog does not list. */
+    /**
+     * Returns the names in {@link Catalog#services}, plus the site-qualified names of all services
+     * imported from other sites.
+     */
     public static Set<String> withUnlisted(Catalog catalog) {
         Set<String> names = new LinkedHashSet<>(catalog.services());
         catalog.sites().forEach(site -> names.addAll(site.services()));

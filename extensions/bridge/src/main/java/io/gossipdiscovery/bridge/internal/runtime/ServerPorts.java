@@ -20,12 +20,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Opens the ports of a bridge. They close with its event loop. Do not call it on that loop. */
+/**
+ * Opens the ports of a bridge, which are closed when their event loop shuts down. Methods that wait
+ * for a port must not be called on that event loop.
+ */
 public final class ServerPorts {
     /**
      * The maximum number of connections accepted in one event loop iteration. It is high enough to
-     * keep the kernel's queue short, which is not fair between clients. It is below the limit for
-     * unauthenticated connections, so each one is read before newer ones can evict it.
+     * drain the kernel's accept queue, which one client could otherwise fill. It is below the limit
+     * for unauthenticated connections, so each connection is read before newer ones can evict it.
      */
     private static final int ACCEPTS_AT_ONCE = 128;
 
@@ -37,7 +40,8 @@ public final class ServerPorts {
         EventLoopGroup thread =
                 new io.netty.channel.nio.NioEventLoopGroup(1, new DefaultThreadFactory(name, true));
         SingleThreadEventLoop loop = (SingleThreadEventLoop) thread.next();
-        // Netty 4.2 leaves its channels open if the loop is running a task when it is shut down.
+        // Close the channels explicitly, because Netty 4.2 leaves them open if the loop is shut
+        // down while it runs a task.
         loop.addShutdownHook(() -> channelsOf(loop).forEach(Channel::close));
         return thread;
     }

@@ -19,7 +19,10 @@ import java.util.function.Function;
  * stopped. Not thread-safe.
  */
 public final class ServiceAliases {
-    /** Maximum number of services. At the limit, the one that was not used lately is forgotten. */
+    /**
+     * Maximum number of services whose aliases are remembered. At the limit, the least recently
+     * used one is dropped.
+     */
     private static final int MAX_SERVICES = 4096;
 
     private record Names(Route route, List<String> common) {}
@@ -65,8 +68,8 @@ public final class ServiceAliases {
     }
 
     /**
-     * Returns the aliases of an instance. An import has none if the client has asked for a name
-     * such as {@code orders--west}.
+     * Returns the aliases of an instance. An instance of another site has none if it was looked up
+     * by a site-qualified name such as {@code orders--west}.
      */
     public List<String> of(String askedName, CatalogEntry entry) {
         if (entry.site().isEmpty()) {

@@ -30,8 +30,8 @@ public final class ThreadFailureGuard {
     }
 
     /**
-     * Reports a failure and leaves the reaction to the hosting process. An agent, for example,
-     * exits after a fatal error.
+     * Passes a failure to the thread's uncaught exception handler. The command line's handler, for
+     * example, exits after a fatal error.
      */
     private static void report(Throwable failure) {
         Thread thread = Thread.currentThread();

@@ -83,10 +83,10 @@ class ConflictsTest {
                         .withMetadata(Map.of("team", "a", "zone", "b", "jmx.port", "1"));
 
         assertThat(
-                        DoubleRegistrationWarnings.lost(
+                        DoubleRegistrationWarnings.missing(
                                 EurekaRegistration.unpack(client).with(EurekaField.VIP, "v1"),
                                 ONE.withMetadata(Map.of("zone", "b"))))
                 .containsExactly("the VIP v1", "the metadata team", "the status OUT_OF_SERVICE");
-        assertThat(DoubleRegistrationWarnings.lost(NEW, ONE)).isEmpty();
+        assertThat(DoubleRegistrationWarnings.missing(NEW, ONE)).isEmpty();
     }
 }

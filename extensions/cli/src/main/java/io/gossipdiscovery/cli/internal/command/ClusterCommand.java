@@ -28,14 +28,17 @@ abstract class ClusterCommand implements Callable<Integer> {
     }
 
     /**
-     * What a command found out.
+     * The result of a command.
      *
-     * @param isYes whether the fact holds that the command checks
-     * @param data for JSON: maps, lists, texts and numbers
+     * @param isYes whether the command's check has passed, which gives exit code 0 rather than 1
+     * @param data the content of the JSON output, made of maps, lists, strings and numbers
      * @param text the lines of the text output
      */
     record Answer(boolean isYes, Object data, List<String> text) {
-        /** Maximum number of names in a text. Further ones are only counted. */
+        /**
+         * Maximum number of names printed in one list. The rest are summarized, as in "and 7
+         * others".
+         */
         private static final int MAX_NAMES = 5;
 
         /**
@@ -53,7 +56,7 @@ abstract class ClusterCommand implements Callable<Integer> {
             return new Answer(true, lines, lines);
         }
 
-        /** Creates the answer "no" for an unknown name. It suggests similar names. */
+        /** Creates a failed result for an unknown name, with suggestions of similar names. */
         static Answer unknown(String sentence, String name, Collection<String> known) {
             return new Answer(false, List.of(), List.of(sentence + suggestion(name, known)));
         }

@@ -29,7 +29,7 @@ final class DiffCommand extends ClusterCommand {
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Address second;
 
-    /** Something that differs between two views. */
+    /** A member, instance or site whose status differs between two snapshots of the cluster. */
     record Difference(String what, String first, String second) {}
 
     @Override
@@ -49,7 +49,10 @@ final class DiffCommand extends ClusterCommand {
                         : table.text());
     }
 
-    /** Compares two views. If neither has a live member at an address, that is no difference. */
+    /**
+     * Compares two results of {@link ClusterView#facts}. The statuses "unknown", "dead" and "left"
+     * count as equal.
+     */
     static List<Difference> differences(SortedMap<String, String> a, SortedMap<String, String> b) {
         Set<String> all = new TreeSet<>(a.keySet());
         all.addAll(b.keySet());

@@ -50,7 +50,8 @@ final class ExplainCommand extends ClusterCommand {
             String service = services.tailSet(subject).first();
             return new ServiceExplanation(cluster, view, recentlyEnded, service).answer();
         }
-        // The name may have the local site as its suffix.
+        // Also ask the catalog, which resolves names with the local site's suffix, such as
+        // orders--east.
         if (!view.catalog().all(subject).isEmpty()) {
             return new ServiceExplanation(cluster, view, recentlyEnded, subject).answer();
         }
@@ -59,8 +60,8 @@ final class ExplainCommand extends ClusterCommand {
         if (held.isPresent() && member.filter(it -> it.status().isLive()).isEmpty()) {
             return explain(view.catalog(), held.get());
         }
-        // A member that has left no longer announces its instances, so look among the recently
-        // ended ones.
+        // A member that has left no longer announces its instances, so search the recently stopped
+        // instances.
         Optional<EndedInstance> ended =
                 member.filter(it -> it.status() != MemberStatus.LEFT).isPresent()
                         ? Optional.empty()

@@ -30,7 +30,10 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 
-/** The program: options that all commands share, output and exit codes. */
+/**
+ * The entry point of the {@code gossip} command line. It defines the shared options, the output
+ * format and the exit codes.
+ */
 @Command(
         name = "gossip",
         description = "Shows a gossip-discovery cluster, and lets other programs join it.",
@@ -72,11 +75,14 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
     private static final int NO_ANSWER = 3;
     private static final Gson JSON = new GsonBuilder().disableHtmlEscaping().create();
 
-    /** Cells of a table that need attention. */
+    /** Matches the table cells with a bad status, which are printed in red. */
     private static final Pattern PROBLEMS =
             Pattern.compile("(?m)(?<=^|  )(dead|suspect|down|out of service|disconnected)(?=  |$)");
 
-    /** A key of the cluster, which a user may give as an argument by mistake. */
+    /**
+     * Matches an encryption key, so that error messages can hide a key that was passed as an
+     * argument by mistake.
+     */
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}=");
 
     /** The user and password in a URL. */
@@ -212,7 +218,7 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
         command.getErr().println(TextSanitizer.escape(PASSWORD.matcher(text).replaceAll("//")));
     }
 
-    /** Returns the cluster that the options name. */
+    /** Creates a client for the cluster that the command line options specify. */
     ClusterClient cluster() {
         try {
             return new ClusterClient(

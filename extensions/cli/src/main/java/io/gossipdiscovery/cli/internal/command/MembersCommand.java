@@ -59,8 +59,8 @@ final class MembersCommand extends ClusterCommand {
     }
 
     /**
-     * Returns the names of a member's instances. A node deregisters them before it leaves, so the
-     * recently ended instances are consulted too.
+     * Returns the names of a member's instances. A node deregisters them before it leaves, so a
+     * stopped member is shown with the instances that it last had.
      */
     private static List<String> names(
             Member member, RecentlyEndedInstances recentlyEnded, List<Site> sites) {

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Pairs of nodes, and whether packets from the first one reach the second one. A firewall can block
- * thousands of pairs, so the summary names the largest groups between which nothing arrives.
+ * Records for pairs of nodes whether packets from the first reach the second. A firewall can block
+ * thousands of pairs, so the summary groups nodes by subnet where it can.
  */
 final class PacketLoss {
     /** Maximum number of senders in a summary. Further ones are only counted. */
@@ -24,8 +24,8 @@ final class PacketLoss {
     record Pair(String from, String to) {}
 
     /**
-     * For each pair of nodes with packet loss, the pair itself followed by the larger groups that
-     * contain it.
+     * One entry for each sender and receiver with packet loss. An entry lists that pair of nodes,
+     * followed by its generalizations to subnets and to all nodes.
      */
     private final List<List<Pair>> lost = new ArrayList<>();
 
@@ -91,8 +91,8 @@ final class PacketLoss {
     }
 
     /**
-     * Returns the group with the most lost packets in which nothing arrives. It may be the pair
-     * itself.
+     * Returns the completely blocked pair of groups, such as two subnets, that explains the most
+     * losses. Falls back to the pair of individual nodes.
      */
     private Pair largestBlocked(List<Pair> groups) {
         return groups.stream()
@@ -102,8 +102,8 @@ final class PacketLoss {
     }
 
     /**
-     * Returns whether nothing has arrived since the first loss. Each node pings the others one
-     * after the other, so after a change, some pairs have not noticed it yet.
+     * Returns whether no packet has arrived between two groups of nodes since the first loss.
+     * Earlier arrivals are ignored, because they may predate the firewall change.
      */
     private boolean isBlocked(Pair group) {
         Long arrival = lastArrival.get(group);

@@ -35,7 +35,10 @@ final class ReachCommand extends ClusterCommand {
 
     private static final long NEVER = Long.MIN_VALUE / 2;
 
-    /** What a node remembers about the others, and when it answered. */
+    /**
+     * One node's traffic reports, keyed by peer address, and the {@link System#nanoTime} at which
+     * they were received.
+     */
     private record Snapshot(long nanos, Map<Address, MemberDetails> reports) {
         private long time(Address other, Function<MemberDetails, @Nullable Duration> age) {
             MemberDetails report = reports.get(other);
@@ -93,10 +96,10 @@ final class ReachCommand extends ClusterCommand {
     }
 
     /**
-     * Finds pings that did not arrive.
+     * Finds the pings that were sent but did not arrive.
      *
-     * @param keepsConnections whether nodes keep their connections. Then an old packet shows that
-     *     packets still arrive now
+     * @param keepsConnections whether the transport keeps its connections open, as TCP does. An
+     *     earlier arrival then counts as evidence that the path still works
      */
     private static PacketLoss compare(
             Map<Address, Snapshot> sent,

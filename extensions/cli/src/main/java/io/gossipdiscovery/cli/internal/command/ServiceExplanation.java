@@ -27,7 +27,10 @@ final class ServiceExplanation {
     private final ClusterView view;
     private final RecentlyEndedInstances recentlyEnded;
 
-    /** For each node that answered, the instances that it would call and that reply to it. */
+    /**
+     * Maps the address of each node that answered to the live instances of the service that it
+     * would call.
+     */
     private final SortedMap<Address, List<CatalogEntry>> routes;
 
     /** The instances that would get calls, but to which a caller could not connect. */

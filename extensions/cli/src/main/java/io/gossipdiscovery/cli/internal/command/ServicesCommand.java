@@ -33,7 +33,7 @@ import java.util.SortedSet;
             "Failover to another site does not count."
         })
 final class ServicesCommand extends ClusterCommand {
-    /** Maximum number of ended instances that are listed for a service. */
+    /** Maximum number of recently stopped instances that are listed for a service. */
     private static final int MAX_ENDED = 5;
 
     /** The problems that make the list of all services incomplete or doubtful. */
@@ -65,7 +65,10 @@ final class ServicesCommand extends ClusterCommand {
         return new Answer(isCalled, list.data(), list.text());
     }
 
-    /** Lists the services that run in this site or did so, and no instances of other sites. */
+    /**
+     * Lists the services that run, or recently ran, in the local site. Instances of other sites are
+     * omitted.
+     */
     static Answer listAll(
             Catalog catalog, RecentlyEndedInstances recentlyEnded, Collection<String> services) {
         List<String> own = new ArrayList<>();
@@ -84,7 +87,10 @@ final class ServicesCommand extends ClusterCommand {
         return new Answer(list.isYes(), list.data(), text);
     }
 
-    /** Lists the instances. The answer is yes if no service is down. */
+    /**
+     * Lists the instances of the given services. The command succeeds if none of the services is
+     * down.
+     */
     private static Answer list(
             Catalog catalog,
             RecentlyEndedInstances recentlyEnded,
@@ -101,7 +107,8 @@ final class ServicesCommand extends ClusterCommand {
     }
 
     /**
-     * Has a row for each live instance, and for the last instances of a service that is down.
+     * Builds a table with a row for each instance. For a service that is down, the most recently
+     * stopped instances are added.
      *
      * @param withRemote whether to add the instances of other sites to which a service can fail
      *     over

@@ -121,7 +121,10 @@ final class SitesCommand extends ClusterCommand {
                                 .toList());
     }
 
-    /** Returns the part of the calls that the site gets, for each service that fails over to it. */
+    /**
+     * Maps each service that fails over to the given site to the fraction of its calls that go
+     * there.
+     */
     private static Map<String, Double> shares(Catalog catalog, Site site) {
         Map<String, Double> shares = new LinkedHashMap<>();
         for (String imported : site.services()) {

@@ -29,7 +29,7 @@ import java.util.TreeMap;
 final class WaitCommand extends ClusterCommand {
     private static final long INTERVAL_MILLIS = 250;
 
-    /** The nodes that must know the instances. */
+    /** Whether the command waits until all nodes know the instances, or only one node. */
     enum SeenBy {
         ALL,
         ONE
@@ -155,7 +155,10 @@ final class WaitCommand extends ClusterCommand {
         return Router.create().withoutFailover().route(view.catalog(), service);
     }
 
-    /** Returns how many healthy instances a node knows. Last resorts do not count. */
+    /**
+     * Returns how many healthy instances of the service a node knows. Instances that get calls only
+     * as a last resort, such as draining ones, do not count.
+     */
     private long count(ClusterView view) {
         Route route = route(view);
         return route.isFallback()

@@ -197,8 +197,8 @@ public final class AgentCommand implements Callable<Integer> {
     }
 
     /**
-     * Runs a step that configures the links, and translates the setting names in its errors to the
-     * link options.
+     * Runs a step that configures the site links. In its error messages, setting names are replaced
+     * by the corresponding command line options.
      */
     private static <T> T ofLinks(Supplier<T> step) {
         try {
@@ -236,7 +236,7 @@ public final class AgentCommand implements Callable<Integer> {
         List<FixedAddressService> fixed = fixedServices(node);
         CountDownLatch stopped = new CountDownLatch(1);
         Signals.handle(signal -> stopped.countDown(), "TERM", "INT", "HUP");
-        // One thread for each service, so that a silent one delays no other.
+        // Use one thread for each service, so that a probe that hangs does not delay the others.
         ScheduledExecutorService probes = Executors.newScheduledThreadPool(fixed.size());
         Bridge bridge = null;
         LinkNode links = null;
@@ -276,11 +276,14 @@ public final class AgentCommand implements Callable<Integer> {
         return fixed;
     }
 
-    /** Waits up to 2 s for the first results, so that the bridge does not deny these services. */
+    /**
+     * Starts probing the services given with {@code --service}. Waits up to 2 s for the first
+     * results, so that the bridge does not initially report these services as unknown.
+     */
     private static void startProbes(
             GossipDiscovery node,
             List<FixedAddressService> fixed,
-            ServicePatterns trusted,
+            ServicePatterns notProbed,
             ScheduledExecutorService probes)
             throws InterruptedException {
         Set<FixedAddressService> unchecked = ConcurrentHashMap.newKeySet();
@@ -295,7 +298,7 @@ public final class AgentCommand implements Callable<Integer> {
                 };
         Subscription watch = node.watch(catalog -> look.run());
         for (FixedAddressService service : fixed) {
-            if (trusted.matches(service.instance().service())) {
+            if (notProbed.matches(service.instance().service())) {
                 service.forbidProbes();
             }
             Runnable check =
@@ -317,7 +320,7 @@ public final class AgentCommand implements Callable<Integer> {
             } else {
                 service.update(TcpProbe.Result.ACCEPTED);
             }
-        } catch (IllegalArgumentException e) { // the bridge's clients have filled the node
+        } catch (IllegalArgumentException e) { // Eureka clients have used up the node's capacity.
             LoggerFactory.getLogger(AgentCommand.class)
                     .warn(
                             "This agent cannot list {}, and tries again: {}",

@@ -26,9 +26,9 @@ import java.util.regex.Pattern;
 final class FixedAddressService {
 
     /**
-     * The number of failed probes during which a service on another machine is announced as
-     * unreachable before it is released. The agent's own network may be at fault, so this makes
-     * each node check the service itself.
+     * For how many failed probes a service on another machine is announced as unreachable before
+     * the agent drops it. The agent's own network may be at fault, and the announcement makes each
+     * node check the service itself.
      */
     private static final int DOUBTED_PROBES = 2;
 
@@ -97,7 +97,10 @@ final class FixedAddressService {
         return instance;
     }
 
-    /** Returns whether the node holds the service, but its catalog lacks it yet. Thread-safe. */
+    /**
+     * Returns whether the service has been announced, but does not appear in the local catalog yet.
+     * Thread-safe.
+     */
     boolean isOnItsWay() {
         return node.held().get(instance.key()).isPresent() && listed().isEmpty();
     }
@@ -106,7 +109,7 @@ final class FixedAddressService {
     void probe() {
         String nodeHost = node.self().address().host();
         if (holding == Holding.BESIDE && !instance.host().equals(nodeHost)) {
-            node.held().release(instance.key()); // the node has corrected its address
+            node.held().release(instance.key()); // The node's address has changed.
             instance = instance.withHost(nodeHost);
         }
         update(TcpProbe.once(instance.host(), instance.port()));
@@ -150,7 +153,7 @@ final class FixedAddressService {
         }
         if (listed().filter(it -> it.isOrphan() && holdingOf(it) != Holding.UNREACHABLE)
                 .isPresent()) {
-            node.held().withdraw(instance.key()); // no running agent can connect to it
+            node.held().withdraw(instance.key()); // No running agent can reach the service.
         }
         if (!Boolean.FALSE.equals(wasUp)) {
             log.warn(

@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Says where a node listens, with the defaults of the starter, and starts and stops it. */
+/**
+ * The command line options for a node's addresses, with the same defaults as the Spring Boot
+ * starter. This class also starts and stops the node.
+ */
 final class NodeOptions {
     /** Maximum time to tell the other nodes that this one leaves. */
     private static final Duration GRACE = Duration.ofSeconds(3);
@@ -95,7 +98,7 @@ final class NodeOptions {
     static void leave(GossipDiscovery node) {
         try (node) {
             node.leave(GRACE)
-                    .exceptionally(failure -> null) // the others notice the closed port
+                    .exceptionally(failure -> null) // Peers will notice the closed port anyway.
                     .completeOnTimeout(null, GRACE.toSeconds() + 1, TimeUnit.SECONDS)
                     .join();
         }
@@ -136,7 +139,10 @@ final class NodeOptions {
                 .toList();
     }
 
-    /** Gives {@code dns:NAME} the port of this node, as the starter does. */
+    /**
+     * Normalizes a seed. As in the Spring Boot starter, a {@code dns:NAME} seed without a port gets
+     * this node's port.
+     */
     private String seed(String given) {
         int port = advertisePort != 0 ? advertisePort : bindPort == null ? 0 : bindPort;
         return DefaultPort.seed(

@@ -20,9 +20,9 @@ final class Processes {
     private Processes() {}
 
     /**
-     * Returns a command whose process can receive SIGQUIT. Java blocks that signal, and its
-     * children inherit that. Only the {@code env} of GNU can undo it. Without that, returns the
-     * same command.
+     * Wraps a command so that its process can receive SIGQUIT, which the JVM blocks for its child
+     * processes. This needs GNU {@code env}; if that is not available, the command is returned
+     * unchanged.
      */
     static List<String> withSigquit(List<String> command) throws InterruptedException {
         List<String> env = List.of("/usr/bin/env", "--default-signal=QUIT", "--");
@@ -33,7 +33,7 @@ final class Processes {
                 return Stream.concat(env.stream(), command.stream()).toList();
             }
         } catch (IOException e) {
-            // this system has no env
+            // This system has no env program, so run the command directly.
         }
         return command;
     }
@@ -69,7 +69,10 @@ final class Processes {
                 .orElseGet(() -> System.console() != null);
     }
 
-    /** Returns what Linux tells about a process. Empty on other systems. */
+    /**
+     * Returns the fields of {@code /proc/PID/stat} that follow the program name, or empty if the
+     * file cannot be read, as on systems other than Linux.
+     */
     private static Optional<String[]> stat(ProcessHandle process) {
         try {
             Path file = Path.of("/proc", String.valueOf(process.pid()), "stat");

@@ -17,7 +17,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The instance of a program, whose status follows the program's port and health. */
+/**
+ * Registers the child program of {@code gossip run} as a service instance, and updates its status
+ * from port or health checks.
+ */
 final class ProgramRegistration {
     private static final Logger log = BackgroundLog.getLogger(ProgramRegistration.class);
 
@@ -40,7 +43,7 @@ final class ProgramRegistration {
     private InstanceStatus status = InstanceStatus.STARTING;
     private volatile boolean isStopped;
 
-    // Only the thread that checks uses these.
+    // The following fields are accessed only by the health check thread.
     private boolean hasAccepted;
     private boolean hasWarned;
     private int silent;
@@ -80,7 +83,10 @@ final class ProgramRegistration {
         }
     }
 
-    /** Checks the program once. Blocks while it is busy. */
+    /**
+     * Checks the program's health or port once. Blocks until the program responds or the check
+     * times out.
+     */
     void check() {
         if (health != null) {
             checkHealth(health);
@@ -94,7 +100,8 @@ final class ProgramRegistration {
             } else if (probe.result() == TcpProbe.Result.REFUSED) {
                 refused();
             }
-            // On this machine, no reply means that the program listens, but its queue is full.
+            // Ignore a timeout. On the local machine, it means that the program is listening but
+            // its accept queue is full.
         }
     }
 
@@ -169,10 +176,10 @@ final class ProgramRegistration {
     }
 
     /**
-     * Ends the checks, and tells callers to use other instances.
+     * Stops the health checks, and tells callers to use other instances.
      *
-     * @param lastCalls time to wait after all nodes know that
-     * @return completes when no more calls are to be expected
+     * @param lastCalls how long to keep waiting after all nodes know that the instance is draining
+     * @return a future that completes when no more calls are expected
      */
     synchronized CompletableFuture<?> drain(Duration lastCalls) {
         isStopped = true;

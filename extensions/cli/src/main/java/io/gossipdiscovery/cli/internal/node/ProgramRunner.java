@@ -20,11 +20,14 @@ import java.util.regex.Pattern;
 final class ProgramRunner {
     private static final Logger log = LoggerFactory.getLogger(ProgramRunner.class);
 
-    // The exit codes of a shell.
+    // The exit codes that shells use for a program that cannot be started or found.
     private static final int CANNOT_START = 126;
     private static final int NOT_FOUND = 127;
 
-    /** ENOENT in the message of Java 17, and of later versions. */
+    /**
+     * Matches the error ENOENT (no such file) in an exception message, whose format depends on the
+     * Java version.
+     */
     private static final Pattern NO_SUCH_FILE = Pattern.compile("error(=|: )2\\b");
 
     /** The polling interval while waiting for processes that the program has left behind. */

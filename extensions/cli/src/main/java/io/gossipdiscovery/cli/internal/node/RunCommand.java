@@ -247,7 +247,8 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the address that callers use. If only a port mapping leads here, returns loopback.
+     * Returns the address at which to check the program: the host that callers use if it belongs to
+     * this machine, and otherwise loopback, for example behind a port mapping.
      */
     private Address server(String callersHost) {
         Address loopback = Address.of(InetAddress.getLoopbackAddress(), port);

@@ -8,9 +8,9 @@ import java.util.Map;
 /** The options that all commands have. Only this library implements this interface. */
 public interface SharedOptions {
     /**
-     * Returns the preset with the name of the cluster and its keys.
+     * Returns a copy of the preset with the cluster name and the encryption keys applied.
      *
-     * @throws IllegalArgumentException if one of them is invalid
+     * @throws IllegalArgumentException if the name or a key is invalid
      */
     NodeConfig applyTo(NodeConfig preset);
 

@@ -9,9 +9,11 @@ final class Signals {
     private Signals() {}
 
     /**
-     * Calls the handler in place of the JVM's reaction. Leaves out signals that this system lacks.
+     * Installs a handler in place of the JVM's default signal handling. Signals that this system
+     * lacks are skipped.
      *
-     * @param names such as {@code TERM}. The handler gets the name, on a thread of its own
+     * @param handler receives the name of the signal, on a separate thread
+     * @param names signal names such as {@code TERM}
      */
     static void handle(Consumer<String> handler, String... names) {
         for (String name : names) {
@@ -30,7 +32,8 @@ final class Signals {
     private static void handle(String name, Runnable action) throws ReflectiveOperationException {
         Class<?> signal = Class.forName("sun.misc.Signal");
         Class<?> handler = Class.forName("sun.misc.SignalHandler");
-        // The JVM calls only the handler's one method, none of Object.
+        // The proxy need not check which method is called, because the JVM only ever calls
+        // SignalHandler.handle.
         Object proxy =
                 Proxy.newProxyInstance(
                         Signals.class.getClassLoader(),

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The options that make an agent a link node. Those of a link follow its {@code --link}. */
+/**
+ * The command line options for links to other sites. Options that belong to one link, such as
+ * {@code --url}, apply to the preceding {@code --link}.
+ */
 final class SiteOptions {
     private final Map<String, String> site = new HashMap<>();
     private final List<Map<String, String>> links = new ArrayList<>();
@@ -132,7 +135,11 @@ final class SiteOptions {
         }
     }
 
-    /** Returns empty if no option is set, or throws a {@link BridgeSettingException}. */
+    /**
+     * Returns the site settings, or empty if no site option is given.
+     *
+     * @throws BridgeSettingException if an option is invalid
+     */
     Optional<SiteSettings> config() {
         if (!misplaced.isEmpty()) {
             throw new BridgeSettingException(

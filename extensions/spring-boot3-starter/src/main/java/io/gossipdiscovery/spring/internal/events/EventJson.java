@@ -23,8 +23,9 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /**
- * The JSON format of events, questions and answers. It makes Jackson 2 write and read what Jackson
- * 3 does in the original of this class. {@code EventJsonTest} runs with both.
+ * The JSON format of events, questions and answers for Spring Boot 3. It configures Jackson 2 to
+ * use the same format as Jackson 3 does in the Spring Boot 4 starter. {@code EventJsonTest} runs
+ * against both versions.
  */
 public final class EventJson {
     private EventJson() {}

@@ -10,9 +10,9 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Ensures that a retry runs the interceptors that follow the load balancer. Spring Framework 6
- * takes them from an iterator, so a retry would skip them, and would lack a token, for example. It
- * has no API to change that. If its private fields are not as expected, a request gets no retry.
+ * Ensures that a retry runs the interceptors that follow the load balancer, such as one that adds a
+ * token. Spring Framework 6 takes interceptors from an iterator, so a retry would skip them. This
+ * class resets the iterator by reflection. If that fails, the request is not retried.
  */
 final class LaterInterceptors {
     private LaterInterceptors() {}

@@ -12,7 +12,7 @@ export interface CallDescriptor {
     reason: string;
 }
 
-export type CallStatus =
+export type InstanceDisplayState =
     | 'UP'
     | 'STARTING'
     | 'DRAINING'
@@ -208,7 +208,7 @@ export interface InstanceDescriptor {
     version: string;
     metadata: Record<string, string>;
     node: string;
-    state: CallStatus;
+    state: InstanceDisplayState;
     since?: Instant;
     callable: boolean;
     reason?: Reason;
@@ -393,7 +393,7 @@ export type State =
     | 'EXPORT_ONLY';
 
 export interface StateDescriptor {
-    state: CallStatus;
+    state: InstanceDisplayState;
     version?: string;
     revision?: number;
 }

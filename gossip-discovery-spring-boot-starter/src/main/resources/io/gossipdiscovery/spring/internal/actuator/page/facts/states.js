@@ -3,14 +3,14 @@
 import { whyFewerCalls } from './calls.js';
 import { clock, clockWithSeconds, countOf, duration, listOf, MINUTE, numberWord, toTime } from './text.js';
 
-/** @import { CallStatus } from '../endpoint.js' */
+/** @import { InstanceDisplayState } from '../endpoint.js' */
 /** @import { Instance, State } from '../types.js' */
 
 /**
  * All states, from harmless to serious. The shape is the id of a symbol in page.html. A state does not
  * say whether an instance gets calls. Its fields `callable` and `reason` do.
  *
- * @type {Record<CallStatus, State>}
+ * @type {Record<InstanceDisplayState, State>}
  */
 export const STATES = {
     UP: { label: 'up', shape: 'up', isUp: true },
@@ -33,7 +33,7 @@ export const RECENT_DEATH = 15 * MINUTE;
 /**
  * Returns the search term that finds instances in a state, such as "state:out-of-service".
  *
- * @param {CallStatus} state
+ * @param {InstanceDisplayState} state
  */
 export function stateFact(state) {
     return `state:${STATES[state].label.replaceAll(' ', '-')}`;

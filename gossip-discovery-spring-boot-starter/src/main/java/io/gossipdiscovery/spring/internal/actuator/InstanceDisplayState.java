@@ -10,16 +10,18 @@ import io.gossipdiscovery.model.MemberStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * State of an instance in the actuator: its own status, or a problem that this node detected. It
- * does not say whether the instance gets calls. Routing does.
+ * The state that the actuator shows for an instance: either the status that the instance announces,
+ * or a problem that this node has detected. Whether the instance gets calls is reported separately.
  */
-public enum CallStatus {
+public enum InstanceDisplayState {
     UP,
     STARTING,
     DRAINING,
     OUT_OF_SERVICE,
     UNKNOWN,
-    /** It is up, but gets fewer calls from this application because it fails or is slow. */
+    /**
+     * The instance is up, but gets fewer calls from this application because it fails or is slow.
+     */
     OUTLIER,
     /** This application could not connect to the instance a short time ago. */
     EJECTED,
@@ -33,7 +35,8 @@ public enum CallStatus {
     DEAD;
 
     /** Returns the most severe state that applies to the instance. */
-    static CallStatus of(Member member, Instance instance, @Nullable FailureEvidence evidence) {
+    static InstanceDisplayState of(
+            Member member, Instance instance, @Nullable FailureEvidence evidence) {
         if (member.status() == MemberStatus.DEAD) {
             return DEAD;
         }
@@ -49,9 +52,12 @@ public enum CallStatus {
         return valueOf(instance.status().name());
     }
 
-    /** Returns the most severe state that applies to a held instance. */
-    static CallStatus of(CatalogEntry held) {
-        CallStatus own = valueOf(held.instance().status().name());
+    /**
+     * Returns the most severe state of an instance that a node announces on behalf of another
+     * process, such as a Eureka client.
+     */
+    static InstanceDisplayState of(CatalogEntry held) {
+        InstanceDisplayState own = valueOf(held.instance().status().name());
         if (own != DOWN && held.status() == MemberStatus.SUSPECT) {
             return SUSPECT;
         }
@@ -62,7 +68,7 @@ public enum CallStatus {
      * Combines this state with what this application's own calls have shown, and returns the more
      * severe one.
      */
-    CallStatus with(boolean isEjected, boolean isOutlier) {
+    InstanceDisplayState with(boolean isEjected, boolean isOutlier) {
         if (isEjected && this != DOWN && !isOfNode()) {
             return EJECTED;
         }

@@ -13,12 +13,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Finds gossip's entry for an instance of another registry: the one with the same {@link
- * SharedInstanceId}, or else with the same address. Knows the entries that the route leaves out,
- * too. Immutable.
+ * Matches an instance from another registry to gossip's catalog entry for the same process, by
+ * {@link SharedInstanceId} or else by address. Entries that currently get no calls are matched too.
+ * Immutable.
  */
-final class RouteIndex {
-    /** The name that was asked for, which may include a site. */
+final class InstanceMatcher {
+    /** The service name that was looked up, which may have a site suffix. */
     final String name;
 
     final Route route;
@@ -29,7 +29,7 @@ final class RouteIndex {
     private final Map<String, CatalogEntry> byId = new HashMap<>();
     private final Map<String, CatalogEntry> byAddress = new HashMap<>();
 
-    RouteIndex(String service, Route route) {
+    InstanceMatcher(String service, Route route) {
         this.name = service;
         this.route = route;
         this.instances =
@@ -42,7 +42,7 @@ final class RouteIndex {
 
     private void add(CatalogEntry entry) {
         if (entry.site().isPresent()) {
-            return; // another site may use the same addresses
+            return; // Skip remote instances, whose addresses may overlap with local ones.
         }
         String id = SharedInstanceId.of(entry.instance());
         if (id != null) {

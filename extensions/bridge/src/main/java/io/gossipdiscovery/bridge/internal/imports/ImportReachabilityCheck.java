@@ -14,11 +14,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Connects to the imports of one site now and then, so that people learn before a failover that it
- * would not work. It only reports, and removes nothing. Not thread-safe.
+ * Periodically connects to the instances imported from one site, so that operators learn in advance
+ * if a failover would not work. It only reports failures, and never removes an instance. Not
+ * thread-safe.
  */
-final class StandbyCheck {
-    /** The time between two probes of one service. Its imports are probed in round robin. */
+final class ImportReachabilityCheck {
+    /** The time between two probes of one service. Its instances are probed in round robin. */
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final LinkNetwork network;
@@ -38,7 +39,7 @@ final class StandbyCheck {
         }
     }
 
-    StandbyCheck(LinkNetwork network) {
+    ImportReachabilityCheck(LinkNetwork network) {
         this.network = network;
     }
 

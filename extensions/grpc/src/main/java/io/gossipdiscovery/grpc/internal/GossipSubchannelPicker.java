@@ -23,16 +23,17 @@ import org.slf4j.LoggerFactory;
 import java.util.List;
 
 /**
- * Asks a {@link Caller} for the server of each call, and tells it how the call ends. Thread-safe.
+ * The gRPC picker of the {@code gossip} policy. It lets a {@link Caller} choose the server for each
+ * call, and reports the call's outcome back to it. Thread-safe.
  */
-final class CallerPicker extends SubchannelPicker {
-    private static final Logger log = LoggerFactory.getLogger(CallerPicker.class);
+final class GossipSubchannelPicker extends SubchannelPicker {
+    private static final Logger log = LoggerFactory.getLogger(GossipSubchannelPicker.class);
 
     private final Caller<Server> unaryCalls;
     private final Caller<Server> streams;
     private final String service;
 
-    CallerPicker(Caller<Server> unaryCalls, Caller<Server> streams, String service) {
+    GossipSubchannelPicker(Caller<Server> unaryCalls, Caller<Server> streams, String service) {
         this.unaryCalls = unaryCalls;
         this.streams = streams;
         this.service = service;
@@ -45,13 +46,14 @@ final class CallerPicker extends SubchannelPicker {
         long now = System.nanoTime();
         Server server = caller.choose(caller.offer(Offer.ALL, now), List.of(), now).orElse(null);
         if (server == null) {
-            return PickResult.withNoResult(); // the channel is about to get another picker
+            return PickResult.withNoResult(); // The call waits for the next picker.
         }
         PickResult result = server.pick(args);
         if (result.getSubchannel() == null) {
             return result;
         }
-        // gRPC may discard a pick, so the call starts only with its stream.
+        // Count the call as started only when its stream is created, because gRPC may discard a
+        // pick.
         return result.copyWithStreamTracerFactory(
                 new ClientStreamTracer.Factory() {
                     @Override
@@ -76,12 +78,13 @@ final class CallerPicker extends SubchannelPicker {
 
         @Override
         public void streamClosed(Status status) {
-            // A channel that allows retries cancels its stream when the deadline passes.
+            // Treat a cancellation after the deadline as a timeout. That is how a channel with
+            // retries enabled reports an expired deadline.
             boolean isLate =
                     status.getCode() == Status.Code.CANCELLED
                             && (hasPassed(deadline) || hasPassed(context.getDeadline()));
             call.end(isLate ? Outcome.TIMEOUT : outcomeOf(status.getCode()), System.nanoTime());
-            unaryCalls.takeEvents().forEach(CallerPicker.this::log);
+            unaryCalls.takeEvents().forEach(GossipSubchannelPicker.this::log);
         }
     }
 
@@ -102,7 +105,7 @@ final class CallerPicker extends SubchannelPicker {
             if (outcome != Outcome.ABANDONED && outcome != Outcome.TIMEOUT) {
                 long now = System.nanoTime();
                 streams.start(server, now).end(outcome, now);
-                streams.takeEvents().forEach(CallerPicker.this::log);
+                streams.takeEvents().forEach(GossipSubchannelPicker.this::log);
             }
         }
     }
@@ -111,7 +114,10 @@ final class CallerPicker extends SubchannelPicker {
         return deadline != null && deadline.isExpired();
     }
 
-    /** Follows gRPC's own mapping of its codes to HTTP statuses. */
+    /**
+     * Classifies a gRPC status code for the load balancer, following gRPC's own mapping of codes to
+     * HTTP statuses.
+     */
     private static Outcome outcomeOf(Status.Code code) {
         return switch (code) {
             case OK -> Outcome.SUCCESS;
