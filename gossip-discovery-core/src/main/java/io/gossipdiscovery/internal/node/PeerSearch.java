@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.internal.encryption.KeyWarnings;
-import io.gossipdiscovery.internal.history.VersionConflicts;
+import io.gossipdiscovery.internal.history.IncompatiblePeerLogger;
 import io.gossipdiscovery.internal.seeds.Seeds;
 import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
@@ -41,7 +41,7 @@ final class PeerSearch {
     private final NodeState view;
     private final NodeExecutors threads;
     private final KeyWarnings keyWarnings;
-    private final VersionConflicts versionConflicts;
+    private final IncompatiblePeerLogger versionConflicts;
     private final Map<Address, String> failures = new ConcurrentHashMap<>();
     private @Nullable Future<?> nextLookup; // used on the background thread
 
@@ -57,11 +57,11 @@ final class PeerSearch {
         this.threads = threads;
         this.keyWarnings = keyWarnings;
         this.versionConflicts =
-                new VersionConflicts(line -> log.warn("{}", line), System::nanoTime);
+                new IncompatiblePeerLogger(line -> log.warn("{}", line), System::nanoTime);
     }
 
     /** Returns the listener that logs and remembers peers with other wire versions. */
-    VersionConflicts versionConflicts() {
+    IncompatiblePeerLogger versionConflicts() {
         return versionConflicts;
     }
 

@@ -6,7 +6,7 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.encryption.KeyRing;
 import io.gossipdiscovery.internal.encryption.PacketCipher;
-import io.gossipdiscovery.internal.history.VersionConflicts;
+import io.gossipdiscovery.internal.history.IncompatiblePeerLogger;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.Nodes;
 import io.gossipdiscovery.internal.node.RunningNode;
@@ -222,7 +222,7 @@ class MixedReleasesTest {
                         config(key),
                         Seeds.parse(List.of(seeds)),
                         network,
-                        new VersionConflicts(log::add, System::nanoTime)));
+                        new IncompatiblePeerLogger(log::add, System::nanoTime)));
     }
 
     private static NodeConfig config(String key) {

@@ -7,7 +7,7 @@ import io.gossipdiscovery.spring.internal.actuator.HealthGroupCheck;
 import io.gossipdiscovery.spring.internal.actuator.JoinReadinessIndicator;
 import io.gossipdiscovery.spring.internal.actuator.ResumeEndpointExtension;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
+import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
 import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
 import io.gossipdiscovery.spring.internal.registration.GossipPauseHandler;
@@ -61,15 +61,15 @@ public final class GossipActuatorAutoConfiguration {
             GossipNode node,
             ObjectProvider<GossipServiceRegistry> registry,
             ApplicationRouting routing,
-            CalledServices called) {
+            MissingServiceTracker called) {
         return new GossipEndpoint(node, registry.getIfAvailable(), routing, called);
     }
 
     @Bean
     @ConditionalOnMissingBean
     @ConditionalOnAvailableEndpoint(endpoint = GossipEndpoint.class)
-    CalledServices gossipCalledServices() {
-        return new CalledServices();
+    MissingServiceTracker gossipCalledServices() {
+        return new MissingServiceTracker();
     }
 
     @Bean

@@ -11,7 +11,7 @@ import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup;
 import io.gossipdiscovery.spring.internal.loadbalancer.LoadBalancerDefaults;
 import io.gossipdiscovery.spring.internal.loadbalancer.LoadBalancerPostProcessor;
 import io.gossipdiscovery.spring.internal.monitoring.CallRecorder;
-import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
+import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.spi.CallSecurity;
@@ -116,9 +116,11 @@ public final class GossipLoadBalancerClientConfiguration {
     }
 
     @Bean
-    @ConditionalOnBean(CalledServices.class)
+    @ConditionalOnBean(MissingServiceTracker.class)
     CallRecorder callRecorder(
-            Environment environment, CalledServices called, ObjectProvider<CallSecurity> security) {
+            Environment environment,
+            MissingServiceTracker called,
+            ObjectProvider<CallSecurity> security) {
         return new CallRecorder(serviceOf(environment), called, security.getIfAvailable());
     }
 

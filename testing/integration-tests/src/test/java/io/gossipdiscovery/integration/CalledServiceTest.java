@@ -6,8 +6,8 @@ import static io.gossipdiscovery.integration.Http.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
-import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Found;
+import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
+import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Found;
 
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +24,7 @@ class CalledServiceTest {
     }
 
     private static void assertReported(String name, Callers.Caller caller) {
-        CalledServices called = caller.application().getBean(CalledServices.class);
+        MissingServiceTracker called = caller.application().getBean(MissingServiceTracker.class);
         called.add(SERVICE, Found.BY_GOSSIP, Instant.now()); // forgets the previous caller
 
         assertThat(caller.succeeds("http", "GET", "")).as(name).isFalse();

@@ -228,7 +228,7 @@ public final class MemoryCluster implements GossipTestCluster {
                     catalog.services().stream()
                             .flatMap(service -> catalog.dead(service).stream())
                             .forEach(
-                                    it -> seen.put(it.instance().key() + " (lost)", it.instance()));
+                                    it -> seen.put(it.instance().key() + " (dead)", it.instance()));
                 }
                 if (!seen.equals(offered) && !(mayBeIsolated && node.diagnostics().isIsolated())) {
                     differing.add(

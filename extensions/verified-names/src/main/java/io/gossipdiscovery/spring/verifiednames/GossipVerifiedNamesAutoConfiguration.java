@@ -51,8 +51,8 @@ public final class GossipVerifiedNamesAutoConfiguration {
         }
 
         @Bean
-        static UnmaskingErrors gossipUnmaskingErrors() {
-            return new UnmaskingErrors();
+        static MaskedHostExceptionTranslator gossipUnmaskingErrors() {
+            return new MaskedHostExceptionTranslator();
         }
 
         @Bean

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.monitoring.CallRecorder;
-import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
+import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
 
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
@@ -18,7 +18,7 @@ import java.util.List;
 class MaskedInstanceTest {
     @Test
     void aCallWithANameCheckDoesNotCountAsOneToAnotherRegistry() {
-        CalledServices called = new CalledServices();
+        MissingServiceTracker called = new MissingServiceTracker();
         var real = new GossipServiceInstance(Instance.of("orders", "orders-1", "10.0.0.1", 443));
 
         var security =

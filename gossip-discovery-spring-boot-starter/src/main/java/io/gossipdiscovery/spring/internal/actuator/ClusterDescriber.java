@@ -32,9 +32,9 @@ import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.ServiceStat
 import io.gossipdiscovery.spring.internal.actuator.SitesDescriptor.FailoverDescriptor;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
-import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
-import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Found;
-import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Tries;
+import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
+import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Found;
+import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Tries;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 
 import org.jspecify.annotations.Nullable;
@@ -91,7 +91,7 @@ final class ClusterDescriber {
             GossipDiscovery running,
             @Nullable GossipServiceRegistry registry,
             ApplicationRouting routing,
-            CalledServices called) {
+            MissingServiceTracker called) {
         this.running = running;
         this.registry = registry;
         this.routing = routing;

@@ -11,7 +11,7 @@ import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EventDescri
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
+import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -40,7 +40,7 @@ public final class GossipEndpoint {
     private final GossipNode node;
     private final @Nullable GossipServiceRegistry registry;
     private final ApplicationRouting routing;
-    private final CalledServices called;
+    private final MissingServiceTracker called;
 
     /**
      * Creates the actuator endpoint that reports on the given node.
@@ -52,7 +52,7 @@ public final class GossipEndpoint {
             GossipNode node,
             @Nullable GossipServiceRegistry registry,
             ApplicationRouting routing,
-            CalledServices called) {
+            MissingServiceTracker called) {
         this.node = node;
         this.registry = registry;
         this.routing = routing;

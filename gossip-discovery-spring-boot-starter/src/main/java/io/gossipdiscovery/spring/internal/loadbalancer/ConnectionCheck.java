@@ -1,7 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.internal.shared.TcpProbe;
-import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.routing.ConnectionFailure;
 import io.gossipdiscovery.routing.Target;
 import io.gossipdiscovery.spring.spi.CallSecurity;
@@ -122,8 +121,7 @@ public final class ConnectionCheck {
      */
     private boolean anyHandshakeSucceeds(String service, Target address) {
         if (security != null && security.appliesTo(service)) {
-            return handshakeSucceeds(
-                    address, security.newSslContext(ServiceName.parse(service).service()));
+            return handshakeSucceeds(address, security.newSslContext(service));
         }
         if (bundles != null) {
             for (String name : bundles.getBundleNames()) {

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.monitoring;
 
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
-import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Found;
+import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Found;
 import io.gossipdiscovery.spring.spi.CallSecurity;
 
 import org.jspecify.annotations.Nullable;
@@ -13,13 +13,14 @@ import org.springframework.cloud.client.loadbalancer.Response;
 
 import java.time.Instant;
 
-/** Tells {@link CalledServices} about the calls of the load balancer of one service. */
+/** Tells {@link MissingServiceTracker} about the calls of the load balancer of one service. */
 public final class CallRecorder implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
     private final String service;
-    private final CalledServices called;
+    private final MissingServiceTracker called;
     private final @Nullable CallSecurity security;
 
-    public CallRecorder(String service, CalledServices called, @Nullable CallSecurity security) {
+    public CallRecorder(
+            String service, MissingServiceTracker called, @Nullable CallSecurity security) {
         this.security = security;
         this.service = service;
         this.called = called;

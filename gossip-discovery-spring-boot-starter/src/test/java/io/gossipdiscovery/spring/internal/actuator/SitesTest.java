@@ -17,8 +17,8 @@ import io.gossipdiscovery.model.SiteLink.State;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.Settings;
 import io.gossipdiscovery.spring.discovery.SiteChangedEvent;
-import io.gossipdiscovery.spring.internal.monitoring.CalledServices;
-import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Found;
+import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
+import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Found;
 import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -144,7 +144,7 @@ class SitesTest {
     }
 
     private void anotherRegistryComesFirst() {
-        CalledServices called = shop.getBean(CalledServices.class);
+        MissingServiceTracker called = shop.getBean(MissingServiceTracker.class);
         called.add("orders", Found.IN_OTHER_REGISTRY, Instant.now());
 
         awaitField("gossip/orders", "$.state", "OTHER_REGISTRY");

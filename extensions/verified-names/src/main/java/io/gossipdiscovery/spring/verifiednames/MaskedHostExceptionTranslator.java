@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Keeps the {@link MaskedHost} out of exceptions, by wrapping the beans that pass it to an HTTP
  * client.
  */
-final class UnmaskingErrors implements BeanPostProcessor {
+final class MaskedHostExceptionTranslator implements BeanPostProcessor {
     // The classes are referred to by name, because they need optional libraries.
     private static final Set<String> BLOCKING =
             Set.of(

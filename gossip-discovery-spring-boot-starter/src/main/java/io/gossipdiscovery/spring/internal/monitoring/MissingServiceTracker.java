@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * The services that this application has tried to call in the last hour, and for which gossip had
  * no instance at the last try. Thread-safe.
  */
-public final class CalledServices {
+public final class MissingServiceTracker {
     /**
      * Maximum number of remembered service names. At the limit, the least recently called one is
      * dropped.

@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  * Logs one warning for each peer that supports none of this node's wire format versions.
  * Thread-safe.
  */
-public final class VersionConflicts implements SwimListener {
+public final class IncompatiblePeerLogger implements SwimListener {
     /**
      * Maximum number of warnings in a {@link #PERIOD}. Further peers wait for a later period. In a
      * cluster without a key, any sender can cause a warning.
@@ -40,7 +40,7 @@ public final class VersionConflicts implements SwimListener {
     private long periodStartNanos;
     private int warnings;
 
-    public VersionConflicts(Consumer<String> warn, LongSupplier nanoClock) {
+    public IncompatiblePeerLogger(Consumer<String> warn, LongSupplier nanoClock) {
         this.warn = warn;
         this.nanoClock = nanoClock;
         this.periodStartNanos = nanoClock.getAsLong();

@@ -2,17 +2,17 @@ package io.gossipdiscovery.spring.internal.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Found;
-import io.gossipdiscovery.spring.internal.monitoring.CalledServices.Tries;
+import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Found;
+import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Tries;
 
 import org.junit.jupiter.api.Test;
 
 import java.time.Instant;
 
-class CalledServicesTest {
+class MissingServiceTrackerTest {
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
 
-    private final CalledServices called = new CalledServices();
+    private final MissingServiceTracker called = new MissingServiceTracker();
 
     @Test
     void aNameStaysForAnHourAfterTheLastTry() {
@@ -38,7 +38,7 @@ class CalledServicesTest {
         }
 
         assertThat(called.list(START.plusSeconds(1000)))
-                .hasSize(CalledServices.MAX_NAMES)
+                .hasSize(MissingServiceTracker.MAX_NAMES)
                 .allMatch(it -> it.service().matches("9\\d\\dx{97}"));
     }
 }

@@ -10,19 +10,20 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 
-class VersionConflictsTest {
+class IncompatiblePeerLoggerTest {
     private static final Address PEER = Address.parse("10.0.0.1:7946");
     private static final Address NAT = Address.parse("10.0.0.2:17946");
     private static final WireVersions OWN = new WireVersions(2, 3);
 
     private final List<String> lines = new ArrayList<>();
     private long now;
-    private final VersionConflicts conflicts = new VersionConflicts(lines::add, () -> now);
+    private final IncompatiblePeerLogger conflicts =
+            new IncompatiblePeerLogger(lines::add, () -> now);
 
     @Test
     void aPeerIsLoggedOnceAndExplainedWhileTheConflictLasts() {
         for (int i = 0; i < 100; i++) {
-            now += VersionConflicts.PERIOD.toNanos();
+            now += IncompatiblePeerLogger.PERIOD.toNanos();
             conflicts.versionsConflict(NAT, PEER, OWN, new WireVersions(1, 1));
         }
         String text =
@@ -32,7 +33,7 @@ class VersionConflictsTest {
         assertThat(conflicts.about(NAT)).isEqualTo(text);
         assertThat(conflicts.about(PEER.withPort(1))).isNull();
 
-        now += VersionConflicts.PERIOD.toNanos();
+        now += IncompatiblePeerLogger.PERIOD.toNanos();
         assertThat(conflicts.about(PEER)).isNull();
     }
 
@@ -42,10 +43,10 @@ class VersionConflictsTest {
             conflicts.versionsConflict(NAT, PEER.withPort(i), OWN, new WireVersions(4, 4));
             conflicts.versionsConflict(NAT, PEER, OWN, new WireVersions(4, 4 + i % 200));
         }
-        assertThat(lines).hasSize(VersionConflicts.MAX_WARNINGS);
+        assertThat(lines).hasSize(IncompatiblePeerLogger.MAX_WARNINGS);
 
-        now += VersionConflicts.PERIOD.toNanos();
+        now += IncompatiblePeerLogger.PERIOD.toNanos();
         conflicts.versionsConflict(NAT, PEER.withPort(9_999), OWN, new WireVersions(4, 4));
-        assertThat(lines).hasSize(VersionConflicts.MAX_WARNINGS + 1);
+        assertThat(lines).hasSize(IncompatiblePeerLogger.MAX_WARNINGS + 1);
     }
 }
