@@ -16,9 +16,9 @@ import io.gossipdiscovery.bench.cluster.PacketLoss;
 import io.gossipdiscovery.bench.cluster.Partition;
 import io.gossipdiscovery.bench.cluster.SilentHost;
 import io.gossipdiscovery.bench.micro.MicroBenchmarks;
+import io.gossipdiscovery.bench.outlier.FaultyInstance;
 import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Row;
-import io.gossipdiscovery.bench.sick.SickInstance;
 import io.gossipdiscovery.bench.sites.SiteBenchmarks;
 
 import java.io.IOException;
@@ -68,7 +68,7 @@ public final class Benchmarks {
         all.put("calls-retry", List.of(new FailedCalls(Discovery.GOSSIP, true, 5, SHORT)));
         all.put("restart", List.of(new RollingRestart(Discovery.GOSSIP, false, 3)));
         all.put("restart-retry", List.of(new RollingRestart(Discovery.GOSSIP, true, 3)));
-        all.put("sick", List.of(new SickInstance()));
+        all.put("outlier", List.of(new FaultyInstance()));
         for (Discovery discovery : Discovery.values()) {
             all.put("compare-" + discovery.name().toLowerCase(Locale.ROOT), comparison(discovery));
         }

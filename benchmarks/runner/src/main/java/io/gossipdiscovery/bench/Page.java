@@ -1,8 +1,8 @@
 package io.gossipdiscovery.bench;
 
 import io.gossipdiscovery.bench.calls.Discovery;
+import io.gossipdiscovery.bench.outlier.FaultyInstance;
 import io.gossipdiscovery.bench.report.Row;
-import io.gossipdiscovery.bench.sick.SickInstance;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +27,7 @@ record Page(Path repository) {
             Pattern.compile("(?s)(<!-- measured: ([a-z-]+) -->\n).*?(<!-- end -->)");
 
     void write() throws Exception {
-        if (!Discovery.CONSUL.isInstalled() || !SickInstance.isInstalled()) {
+        if (!Discovery.CONSUL.isInstalled() || !FaultyInstance.isInstalled()) {
             throw new IllegalStateException("The page needs consul and haproxy on the PATH");
         }
         Path libraries = repository.resolve("benchmarks/libraries/target");
@@ -47,8 +47,8 @@ record Page(Path repository) {
                         "partition"));
         blocks.put("large-cluster", table("250-nodes", "1000-nodes"));
         blocks.put("calls", table("calls", "restart"));
-        measure("sick");
-        blocks.put("sick", Files.readString(SickInstance.directory().resolve("tables.md")));
+        measure("outlier");
+        blocks.put("outlier", Files.readString(FaultyInstance.directory().resolve("tables.md")));
         blocks.put("cost", table("cost", "cost-cds"));
         Map<String, List<Row>> registries = new LinkedHashMap<>();
         registries.put("gossip-discovery", measure("compare-gossip"));
@@ -63,8 +63,8 @@ record Page(Path repository) {
                 List.of("killed-light", "killed-dark", "libraries-light", "libraries-dark")) {
             copyChart(libraries, chart);
         }
-        copyChart(SickInstance.directory(), "sick-light");
-        copyChart(SickInstance.directory(), "sick-dark");
+        copyChart(FaultyInstance.directory(), "outlier-light");
+        copyChart(FaultyInstance.directory(), "outlier-dark");
     }
 
     private void copyChart(Path directory, String chart) throws IOException {

@@ -31,7 +31,7 @@ public record FrozenNode(int nodes) implements Benchmark {
             }
             return List.of(
                     Row.of(
-                            "SIGSTOP for 20 s: last of %d avoids it".formatted(nodes),
+                            "SIGSTOP for 20 s: last of %d stops calling it".formatted(nodes),
                             "%s; removed %d times",
                             avoided,
                             log.deathsSince(begin).size()));

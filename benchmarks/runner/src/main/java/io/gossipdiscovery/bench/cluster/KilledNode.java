@@ -32,7 +32,7 @@ public record KilledNode(int nodes) implements Benchmark {
             }
         }
         return List.of(
-                Row.of("kill -9: last of %d avoids it".formatted(nodes), "%s", avoided),
+                Row.of("kill -9: last of %d stops calling it".formatted(nodes), "%s", avoided),
                 Row.of("kill -9: last of %d removes it".formatted(nodes), "%s", removed));
     }
 }

@@ -120,7 +120,7 @@ public final class LargeCluster implements Benchmark {
             times.add(nanosUntilAllKnow(victim.process.kill()));
             pauseUntilGossipEnds();
         }
-        report("a killed process is avoided by the last", "%s", times);
+        report("a killed process is no longer called by the last", "%s", times);
     }
 
     /** All nodes share a few cores, so the repetitions of one rumor take seconds. */

@@ -30,7 +30,13 @@ public record SilentHost(int nodes) implements Benchmark {
             }
         }
         return List.of(
-                Row.of("silent host: last of %d avoids it".formatted(nodes), "%s", avoided),
-                Row.of("silent host: last of %d removes it".formatted(nodes), "%s", removed));
+                Row.of(
+                        "host stops replying: last of %d stops calling it".formatted(nodes),
+                        "%s",
+                        avoided),
+                Row.of(
+                        "host stops replying: last of %d removes it".formatted(nodes),
+                        "%s",
+                        removed));
     }
 }

@@ -1,4 +1,4 @@
-package io.gossipdiscovery.bench.app.sick;
+package io.gossipdiscovery.bench.app.outlier;
 
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;

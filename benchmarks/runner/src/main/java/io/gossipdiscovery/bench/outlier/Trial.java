@@ -1,6 +1,6 @@
-package io.gossipdiscovery.bench.sick;
+package io.gossipdiscovery.bench.outlier;
 
-import io.gossipdiscovery.bench.sick.Calls.Call;
+import io.gossipdiscovery.bench.outlier.Calls.Call;
 import io.gossipdiscovery.network.RealCluster;
 
 import java.io.IOException;
@@ -120,21 +120,21 @@ record Trial(String service, Traffic traffic, Fault fault) {
 
     private void causeFault(Applications applications, long start) {
         List<String> ports = applications.ports();
-        List<String> sick = fault == Fault.ALL_FAIL ? ports : ports.subList(0, 1);
+        List<String> faulty = fault == Fault.ALL_FAIL ? ports : ports.subList(0, 1);
         long end = start + traffic.fault.toNanos();
         if (fault == Fault.PAUSES) {
             for (long at = start; end - at > 0; at += PAUSE_INTERVAL.toNanos()) {
-                setAt(at, applications, sick, fault.state);
-                setAt(at + PAUSE.toNanos(), applications, sick, "HEALTHY");
+                setAt(at, applications, faulty, fault.state);
+                setAt(at + PAUSE.toNanos(), applications, faulty, "HEALTHY");
             }
             return;
         }
-        setAt(start, applications, sick, fault.state);
+        setAt(start, applications, faulty, fault.state);
         if (fault == Fault.COLD) {
-            applications.offer(sick.get(0), service, "127.0.0.2");
+            applications.offer(faulty.get(0), service, "127.0.0.2");
         }
         if (fault.heals()) {
-            setAt(end, applications, sick, "HEALTHY");
+            setAt(end, applications, faulty, "HEALTHY");
         }
     }
 

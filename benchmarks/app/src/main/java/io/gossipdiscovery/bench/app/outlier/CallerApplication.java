@@ -1,4 +1,4 @@
-package io.gossipdiscovery.bench.app.sick;
+package io.gossipdiscovery.bench.app.outlier;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;

@@ -1,4 +1,4 @@
-package io.gossipdiscovery.bench.sick;
+package io.gossipdiscovery.bench.outlier;
 
 import java.util.Locale;
 

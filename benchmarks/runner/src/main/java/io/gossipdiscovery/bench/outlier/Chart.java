@@ -1,6 +1,6 @@
-package io.gossipdiscovery.bench.sick;
+package io.gossipdiscovery.bench.outlier;
 
-import io.gossipdiscovery.bench.sick.Trial.Result;
+import io.gossipdiscovery.bench.outlier.Trial.Result;
 
 import org.apache.batik.svggen.SVGGraphics2D;
 import org.jfree.chart.ChartFactory;
@@ -69,7 +69,7 @@ final class Chart {
         }
     }
 
-    /** Writes {@code sick-light.svg} and {@code sick-dark.svg}. */
+    /** Writes {@code outlier-light.svg} and {@code outlier-dark.svg}. */
     void write(Path directory) throws IOException, ParserConfigurationException {
         if (results.isEmpty()) {
             return;
@@ -89,7 +89,7 @@ final class Chart {
                 left += WIDTH;
             }
             svg.setSVGCanvasSize(new Dimension(left, height));
-            String file = "sick-" + theme.name().toLowerCase(Locale.ROOT) + ".svg";
+            String file = "outlier-" + theme.name().toLowerCase(Locale.ROOT) + ".svg";
             svg.stream(directory.resolve(file).toString(), true);
         }
     }

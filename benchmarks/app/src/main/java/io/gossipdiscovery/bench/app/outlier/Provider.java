@@ -1,4 +1,4 @@
-package io.gossipdiscovery.bench.app.sick;
+package io.gossipdiscovery.bench.app.outlier;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.registration.GossipRegistration;

@@ -1,4 +1,4 @@
-package io.gossipdiscovery.bench.app.sick;
+package io.gossipdiscovery.bench.app.outlier;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ApplicationArguments;

@@ -1,4 +1,4 @@
-package io.gossipdiscovery.bench.sick;
+package io.gossipdiscovery.bench.outlier;
 
 import io.gossipdiscovery.bench.calls.AppProcess;
 import io.gossipdiscovery.bench.calls.Machine;
@@ -70,7 +70,7 @@ final class Applications implements AutoCloseable {
                 properties);
     }
 
-    /** Returns the ports of the providers. The first one is the one that becomes sick. */
+    /** Returns the ports of the providers. The first one is the one that becomes faulty. */
     List<String> ports() {
         return providers.stream().map(AppProcess::port).toList();
     }

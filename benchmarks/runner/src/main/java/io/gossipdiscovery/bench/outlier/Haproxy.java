@@ -1,4 +1,4 @@
-package io.gossipdiscovery.bench.sick;
+package io.gossipdiscovery.bench.outlier;
 
 import io.gossipdiscovery.bench.calls.Machine;
 import io.gossipdiscovery.network.ChildProcess;

@@ -1,9 +1,9 @@
-package io.gossipdiscovery.bench.sick;
+package io.gossipdiscovery.bench.outlier;
 
 import io.gossipdiscovery.bench.calls.Machine;
+import io.gossipdiscovery.bench.outlier.Trial.Result;
 import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Row;
-import io.gossipdiscovery.bench.sick.Trial.Result;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Runs each fault with busy and with quiet callers, and writes the tables and the chart. */
-public final class SickInstance implements Benchmark {
+public final class FaultyInstance implements Benchmark {
     private static final Trial REHEARSAL =
             new Trial("rehearsal", Traffic.BUSY, Fault.BROKEN_ENDPOINT);
     private static final Duration REHEARSAL_TIME = Duration.ofSeconds(15);
@@ -35,13 +35,13 @@ public final class SickInstance implements Benchmark {
 
     /** Returns the directory with {@code tables.md}, the charts, and each call of each trial. */
     public static Path directory() {
-        return Path.of(System.getProperty("bench.directory"), "runner/target/sick").normalize();
+        return Path.of(System.getProperty("bench.directory"), "runner/target/outlier").normalize();
     }
 
     @Override
     public List<Row> run() throws Exception {
         if (!isInstalled()) {
-            return List.of(Row.of("a sick instance", "skipped: haproxy is not on the PATH"));
+            return List.of(Row.of("a faulty instance", "skipped: haproxy is not on the PATH"));
         }
         List<Fault> faults = Fault.select(System.getProperty("bench.faults", ""));
         long seed = Long.getLong("bench.seed", 1);
@@ -61,9 +61,12 @@ public final class SickInstance implements Benchmark {
         Files.writeString(directory().resolve("tables.md"), tables);
         new Chart(results).write(directory());
         return List.of(
-                Row.of("a sick instance: missed goals", "%d", Tables.missed(tables)),
-                Row.of("a sick instance: trials that are not valid", "%d", Tables.invalid(tables)),
-                Row.of("a sick instance: tables and charts", "%s", directory()));
+                Row.of("a faulty instance: missed goals", "%d", Tables.missed(tables)),
+                Row.of(
+                        "a faulty instance: trials that are not valid",
+                        "%d",
+                        Tables.invalid(tables)),
+                Row.of("a faulty instance: tables and charts", "%s", directory()));
     }
 
     /** Offers all services and starts all callers, so that this takes no CPU from a trial. */

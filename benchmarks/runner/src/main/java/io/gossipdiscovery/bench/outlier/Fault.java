@@ -1,4 +1,4 @@
-package io.gossipdiscovery.bench.sick;
+package io.gossipdiscovery.bench.outlier;
 
 import java.util.Arrays;
 import java.util.List;
@@ -23,7 +23,7 @@ enum Fault {
 
     final String title;
 
-    /** The state of the sick workers. See {@code Workers.State} of the application. */
+    /** The state of the faulty workers. See {@code Workers.State} of the application. */
     final String state;
 
     final Goal goal;

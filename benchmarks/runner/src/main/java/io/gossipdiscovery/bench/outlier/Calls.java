@@ -1,4 +1,4 @@
-package io.gossipdiscovery.bench.sick;
+package io.gossipdiscovery.bench.outlier;
 
 import io.gossipdiscovery.bench.report.Durations;
 
@@ -27,7 +27,7 @@ record Calls(List<Call> all) {
      * @param lateNanos time from the planned start to the real one
      * @param nanos time from the planned start to the end
      * @param status HTTP status, or 0 if there was no answer
-     * @param provider number of the provider that has answered, or -1. Number 0 is the sick one
+     * @param provider number of the provider that has answered, or -1. Number 0 is the faulty one
      */
     record Call(long dueNanos, long lateNanos, long nanos, int status, int provider) {
         boolean isOk() {
@@ -70,7 +70,7 @@ record Calls(List<Call> all) {
                 / all.size();
     }
 
-    /** Returns the seconds until the sick provider has its share again, if that was seen. */
+    /** Returns the seconds until the faulty provider has its share again, if that was seen. */
     OptionalLong secondsUntilShare(Duration healedAt, Duration watched) {
         return LongStream.rangeClosed(0, watched.minus(WINDOW).toSeconds())
                 .filter(it -> during(healedAt.plusSeconds(it), WINDOW).percentOf(0) >= MIN_PERCENT)

@@ -1,6 +1,6 @@
-package io.gossipdiscovery.bench.sick;
+package io.gossipdiscovery.bench.outlier;
 
-import io.gossipdiscovery.bench.sick.Trial.Result;
+import io.gossipdiscovery.bench.outlier.Trial.Result;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
