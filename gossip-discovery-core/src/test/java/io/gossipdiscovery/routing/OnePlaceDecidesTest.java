@@ -29,7 +29,7 @@ class OnePlaceDecidesTest {
     private static final Pattern FACTS =
             Pattern.compile(
                     "(\\.|::)(isUp|isDraining|isFlapping|isUnresponsive|isSilent)\\b"
-                            + "|atalog(\\(\\))?\\s*\\.(all|lost)\\(");
+                            + "|atalog(\\(\\))?\\s*\\.(all|dead)\\(");
 
     @Test
     void otherClassesReadTheFactsOnlyToRecordOrShowThem() throws IOException {
@@ -100,6 +100,7 @@ class OnePlaceDecidesTest {
         String name = file.toString().replace('\\', '/');
         return name.contains("src/main/java")
                 && name.endsWith(".java")
+                && !name.endsWith("package-info.java")
                 && !name.contains("/routing/");
     }
 }
