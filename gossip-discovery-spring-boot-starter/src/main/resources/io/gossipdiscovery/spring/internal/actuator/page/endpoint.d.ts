@@ -12,20 +12,6 @@ export interface CallDescriptor {
     reason: string;
 }
 
-export type InstanceDisplayState =
-    | 'UP'
-    | 'STARTING'
-    | 'DRAINING'
-    | 'OUT_OF_SERVICE'
-    | 'UNKNOWN'
-    | 'OUTLIER'
-    | 'EJECTED'
-    | 'FLAPPING'
-    | 'SUSPECT'
-    | 'FROZEN'
-    | 'DOWN'
-    | 'DEAD';
-
 export type Cause =
     | 'DEREGISTERED'
     | 'LEFT'
@@ -217,6 +203,20 @@ export interface InstanceDescriptor {
     ended?: EndDescriptor;
     holder?: HolderDescriptor;
 }
+
+export type InstanceDisplayState =
+    | 'UP'
+    | 'STARTING'
+    | 'DRAINING'
+    | 'OUT_OF_SERVICE'
+    | 'UNKNOWN'
+    | 'OUTLIER'
+    | 'EJECTED'
+    | 'FLAPPING'
+    | 'SUSPECT'
+    | 'FROZEN'
+    | 'DOWN'
+    | 'DEAD';
 
 export type InstanceStatus =
     | 'UP'
