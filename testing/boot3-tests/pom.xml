@@ -181,8 +181,6 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
                     <skipTests>${boot3.skip}</skipTests>
-                    <!-- ProcessedTest needs a JVM in which Spring has not made its proxy classes yet. -->
-                    <reuseForks>false</reuseForks>
                     <forkCount>2</forkCount>
                     <!-- Spring Boot's test support loads Mockito's agent. With class data sharing, the JVM warns about that. -->
                     <argLine>${test.jvm} -Xshare:off</argLine>
@@ -198,6 +196,29 @@
                         <SPRING_CLOUD_LOADBALANCER_RETRY_ENABLED>false</SPRING_CLOUD_LOADBALANCER_RETRY_ENABLED>
                     </environmentVariables>
                 </configuration>
+                <executions>
+                    <execution>
+                        <id>default-test</id>
+                        <configuration>
+                            <excludes>
+                                <exclude>**/ProcessedTest.java</exclude>
+                                <exclude>**/*$*</exclude>
+                            </excludes>
+                        </configuration>
+                    </execution>
+                    <!-- ProcessedTest needs a JVM in which Spring has not made its proxy classes yet. -->
+                    <execution>
+                        <id>processed-test</id>
+                        <goals>
+                            <goal>test</goal>
+                        </goals>
+                        <configuration>
+                            <includes>
+                                <include>**/ProcessedTest.java</include>
+                            </includes>
+                        </configuration>
+                    </execution>
+                </executions>
             </plugin>
         </plugins>
     </build>

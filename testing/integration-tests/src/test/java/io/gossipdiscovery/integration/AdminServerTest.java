@@ -149,16 +149,16 @@ class AdminServerTest {
     @ExtendWith(OutputCaptureExtension.class)
     void anAdminServerWithoutOurModuleIsWarned(CapturedOutput output) {
         String advice = "Add the dependency io.gossipdiscovery:gossip-discovery-spring-boot-admin";
-        try (Applications others = new Applications()) {
-            others.start("admin", Admin.class);
-            assertThat(output).doesNotContain(advice);
+        // These servers run until all tests have ended. Closing one would stop Reactor Netty's
+        // global event loops, which the Admin server of the other tests also uses.
+        applications.start("second-admin", Admin.class);
+        assertThat(output).doesNotContain(advice);
 
-            others.start(
-                    "admin",
-                    Admin.class,
-                    "spring.autoconfigure.exclude=" + GossipAdminAutoConfiguration.class.getName());
-            assertThat(output).containsOnlyOnce(advice);
-        }
+        applications.start(
+                "third-admin",
+                Admin.class,
+                "spring.autoconfigure.exclude=" + GossipAdminAutoConfiguration.class.getName());
+        assertThat(output).containsOnlyOnce(advice);
     }
 
     private static String[] withEureka(String server, String property) {
@@ -184,6 +184,7 @@ class AdminServerTest {
                 .untilAsserted(
                         () ->
                                 assertThat(read(service, "statusInfo.status"))
+                                        .as("%s", read(service, "statusInfo"))
                                         .containsExactly(statuses));
     }
 
