@@ -64,6 +64,7 @@ items:
                 - {name: GOSSIP_DISCOVERY_SEEDS, value: "dns:shop-gossip,dns:shop-gossip.shop.svc"}
                 - {name: GOSSIP_DISCOVERY_JOIN_READYSEEDS, value: "dns:shop-gossip-ready,dns:shop-gossip-ready.shop.svc"}
                 - {name: GOSSIP_DISCOVERY_SECURITY_KEYFILE, value: /etc/gossip/key}
+                - {name: JDK_JAVA_OPTIONS, value: "-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1"}
               volumeMounts:
                 - {name: gossip-key, mountPath: /etc/gossip, readOnly: true}
                 - {name: gossip-status, mountPath: /etc/gossip-status, readOnly: true}

@@ -126,6 +126,10 @@ spec:
               value: dns:shop-gossip-ready,dns:shop-gossip-ready.shop.svc
             - name: GOSSIP_DISCOVERY_SECURITY_KEYFILE
               value: /etc/gossip/key
+            # Java caches DNS answers for 30 s. After all pods were replaced at once, the new ones would look for the old ones that long.
+            # If your image sets this variable too, add its options here.
+            - name: JDK_JAVA_OPTIONS
+              value: -Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1
           volumeMounts:
             - name: gossip-key
               mountPath: /etc/gossip
