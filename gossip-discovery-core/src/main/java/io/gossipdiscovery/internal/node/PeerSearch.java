@@ -12,9 +12,10 @@ import io.gossipdiscovery.model.Address;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -106,7 +107,8 @@ final class PeerSearch {
      * The line gives the seed and the reason, such as "connection refused".
      */
     List<String> explain() {
-        List<String> lines = new ArrayList<>();
+        Set<String> lines = new LinkedHashSet<>(); // several seeds can name the same address
+
         for (SeedLookup answer : seeds.answers()) {
             if (answer.addresses().isEmpty()) {
                 String reason = answer.failure().isEmpty() ? "no address" : answer.failure();
@@ -120,7 +122,7 @@ final class PeerSearch {
                 }
             }
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     private String reason(Address address) {
