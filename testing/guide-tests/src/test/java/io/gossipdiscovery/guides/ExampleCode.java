@@ -61,9 +61,9 @@ final class ExampleCode {
     }
 
     /** The statements of a main method. */
-    static ExampleCode statements(String statements) {
+    static ExampleCode statements(String imports, String statements) {
         return file(
-                CORE_IMPORTS
+                imports
                         + "public class Main { public static void main(String[] args) throws Exception {\n"
                         + statements
                         + "}}");

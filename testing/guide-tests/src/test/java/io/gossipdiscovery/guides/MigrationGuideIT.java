@@ -124,8 +124,12 @@ class MigrationGuideIT extends GuideWalkthrough {
     }
 
     private void restoreServer(List<Server> bridges) {
+        on("10.0.0.10").run(page.block("OUT_OF_SERVICE"));
+        awaitShopIsOutOfServiceAt("10.0.0.8");
+
         on("10.0.0.2").start(page.block("eureka-server.jar"));
         admin().check(page.block("for host in"));
+        awaitShopIsOutOfServiceAt("10.0.0.2");
         pointClientsAt("10.0.0.2");
         bridges.forEach(Server::stop);
 
@@ -168,6 +172,13 @@ class MigrationGuideIT extends GuideWalkthrough {
 
         both.stop();
         eventually(() -> assertThat(machine.run(progress.text())).isEmpty());
+    }
+
+    private void awaitShopIsOutOfServiceAt(String registry) {
+        String status =
+                "curl -fsS -H 'Accept: application/json' %s:8761/eureka/apps/SHOP | jq -r '.application.instance[].status'"
+                        .formatted(registry);
+        eventually(() -> assertThat(admin().run(status)).isEqualTo("OUT_OF_SERVICE"));
     }
 
     private Server startOldOrders() {

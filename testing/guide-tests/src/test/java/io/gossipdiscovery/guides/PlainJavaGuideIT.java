@@ -25,6 +25,7 @@ class PlainJavaGuideIT extends GuideWalkthrough {
         on("10.0.0.9").run("mkfifo stop");
         String untilStopped = "java.nio.file.Files.readAllLines(Path.of(\"stop\"));";
         ExampleCode.statements(
+                        text("import static"),
                         text(running.toArray(String[]::new))
                                 + untilStopped
                                 + text("node.drain", "NodeReader"))
