@@ -8,11 +8,15 @@ import io.gossipdiscovery.spring.node.GossipNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.ConfigurableApplicationContext;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -47,6 +51,22 @@ class ConfigServerTest {
     void aTestDoesNotGetTheSettingsOfARunningServer() {
         String way = "spring.config.import=optional:configserver:";
         assertThat(greeting(serverAddress(), way)).isEqualTo(GREETING);
+
+        new ApplicationContextRunner()
+                .run(test -> assertThat(greeting(serverAddress(), way)).isNull());
+    }
+
+    @Test
+    void aTestDoesNotNeedTheKeyOfTheClusterInItsConfigurationFile(@TempDir Path directory)
+            throws IOException {
+        Path file =
+                Files.writeString(
+                        directory.resolve("application.yaml"),
+                        """
+                spring.config.import: "optional:configserver:"
+                gossip.discovery: {cluster: shop, security.key-file: missing.key}
+                """);
+        String way = "spring.config.additional-location=" + file;
 
         new ApplicationContextRunner()
                 .run(test -> assertThat(greeting(serverAddress(), way)).isNull());

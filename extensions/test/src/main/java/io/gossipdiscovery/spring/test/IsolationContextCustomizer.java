@@ -7,8 +7,8 @@ import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.MergedContextConfiguration;
 
 /**
- * Gives each context without {@link GossipTest} its own cluster, unless the application sets one.
- * All customizers are equal, so that test classes can still share a context.
+ * Gives each context without {@link GossipTest} its own cluster, unless the test names one. All
+ * customizers are equal, so that test classes can still share a context.
  */
 record IsolationContextCustomizer() implements ContextCustomizer {
     @Override

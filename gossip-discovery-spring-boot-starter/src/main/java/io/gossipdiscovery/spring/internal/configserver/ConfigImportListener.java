@@ -7,6 +7,7 @@ import io.gossipdiscovery.spring.internal.settings.TestIsolation;
 
 import org.springframework.boot.bootstrap.ConfigurableBootstrapContext;
 import org.springframework.boot.context.event.ApplicationStartingEvent;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.config.client.ConfigServerConfigDataLocationResolver.PropertyResolver;
 import org.springframework.cloud.config.client.ConfigServerInstanceProvider.Function;
 import org.springframework.context.ApplicationListener;
@@ -44,11 +45,12 @@ public final class ConfigImportListener implements ApplicationListener<Applicati
         private static Function create(ConfigurableBootstrapContext bootstrap, Function other) {
             PropertyResolver settings =
                     Objects.requireNonNull(bootstrap.get(PropertyResolver.class));
-            // Skip gossip in a test without a cluster name, so that it does not contact a real
+            // Skip gossip in a test that names no cluster, so that it does not contact a real
             // cluster. TestIsolation normally prevents that, but it runs only after this lookup.
             boolean isIsolated =
                     TestIsolation.isInTest()
-                            && settings.get(PREFIX + ".cluster", String.class, "").isEmpty();
+                            && !TestIsolation.namesCluster(
+                                    Objects.requireNonNull(bootstrap.get(Binder.class)));
             if (isIsolated
                     || !settings.get(PREFIX + ".enabled", Boolean.class, true)
                     || !settings.get("spring.cloud.discovery.enabled", Boolean.class, true)) {

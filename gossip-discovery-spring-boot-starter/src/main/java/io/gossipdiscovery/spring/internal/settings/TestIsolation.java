@@ -6,19 +6,25 @@ import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.BoundPropertiesTrackingBindHandler;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
 /**
- * Keeps each test in its own cluster, so that tests do not join other applications. A test that has
- * a cluster name configured keeps all its explicit settings, except the ports of a bridge and links
- * to other sites.
+ * Keeps each test in its own cluster, so that tests do not join other applications. A test that
+ * {@linkplain #namesCluster names a cluster itself} keeps all explicit settings, except the ports
+ * of a bridge and links to other sites.
  */
 public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     /** Property that Spring Boot sets in the environment of every {@code @SpringBootTest}. */
@@ -75,7 +81,7 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
                     new MapPropertySource(
                             "gossipDiscoveryTestName", Map.of(SERVICE_NAME, "application")));
         }
-        if (!isSet(environment, CLUSTER)) {
+        if (!namesCluster(Binder.get(environment))) {
             Map<String, Object> settings = onLoopback();
             settings.put(CLUSTER, "test-" + UUID.randomUUID());
             settings.put(SEEDS, "");
@@ -88,6 +94,26 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
         }
     }
 
+    /**
+     * Returns whether a test asks for a particular cluster, for example in the properties of
+     * {@code @SpringBootTest}. A name from a configuration file such as {@code application.yaml}
+     * does not count, because it is usually the name of the deployed cluster.
+     */
+    public static boolean namesCluster(Binder settings) {
+        List<ConfigurationProperty> found = new ArrayList<>();
+        settings.bind(
+                CLUSTER,
+                Bindable.of(String.class),
+                new BoundPropertiesTrackingBindHandler(found::add));
+        return found.stream().anyMatch(it -> !isFromConfigurationFile(it));
+    }
+
+    private static boolean isFromConfigurationFile(ConfigurationProperty property) {
+        ConfigurationPropertySource source = property.getSource();
+        return source != null
+                && source.getUnderlyingSource() instanceof OriginTrackedMapPropertySource;
+    }
+
     /** Returns settings for a node that other machines cannot reach, so it needs no key. */
     public static Map<String, Object> onLoopback() {
         Map<String, Object> settings = new HashMap<>();
@@ -95,6 +121,7 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
         settings.put(BIND_PORT, 0);
         settings.put(PREFIX + ".advertise.address", "");
         settings.put(PREFIX + ".advertise.port", 0);
+        settings.put(PREFIX + ".join.ready-seeds", "");
         settings.put(PREFIX + ".security.key", "");
         settings.put(PREFIX + ".security.key-file", "");
         return settings;

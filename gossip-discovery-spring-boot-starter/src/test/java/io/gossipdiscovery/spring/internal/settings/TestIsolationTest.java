@@ -118,6 +118,20 @@ class TestIsolationTest {
     }
 
     @Test
+    void theClusterInAConfigurationFileIsNotJoinedAndItsKeyIsNotNeeded() {
+        NodeConfig config = config(WithDeploymentFile.class);
+
+        assertThat(
+                        context(WithDeploymentFile.class)
+                                .getEnvironment()
+                                .getProperty("spring.application.name"))
+                .isEqualTo("deployed");
+        assertThat(config.cluster()).startsWith("test-");
+        assertThat(config.seeds()).isEmpty();
+        assertThat(config.security().hasKey()).isFalse();
+    }
+
+    @Test
     void anApplicationOutsideOfTestsIsNotIsolated() {
         StandardEnvironment environment = new StandardEnvironment();
         new TestIsolation().postProcessEnvironment(environment, new SpringApplication());
@@ -168,6 +182,9 @@ class TestIsolationTest {
                 "gossip.discovery.security.key=${THIS_VARIABLE_IS_NOT_SET}"
             })
     static class Deployed {}
+
+    @ActiveProfiles("deployed")
+    static class WithDeploymentFile extends Silent {}
 
     @ActiveProfiles("other")
     static class Other extends Silent {}
