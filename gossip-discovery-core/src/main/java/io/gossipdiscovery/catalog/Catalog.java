@@ -26,9 +26,11 @@ public interface Catalog {
 
     /**
      * Returns the sorted names of the services that have live, {@linkplain #dead dead} or
-     * {@linkplain #remote remote} instances. A name with a site suffix, such as {@code
-     * orders--west}, is omitted if that site's instances are used only for failover, so that a
-     * gateway does not get a second route to the service.
+     * {@linkplain #remote remote} instances.
+     *
+     * <p>A name such as {@code orders--west} stands for the service {@code orders} in the linked
+     * cluster {@code west}. It is omitted if those instances are used only for failover, because a
+     * gateway that creates a route for each name would get two routes to the service.
      */
     List<String> services();
 

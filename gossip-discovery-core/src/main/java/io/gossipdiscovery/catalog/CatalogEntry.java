@@ -15,17 +15,21 @@ import java.util.Optional;
 /**
  * An instance in the catalog, and the state of its node. Immutable.
  *
- * @param node the node that runs the instance, or {@linkplain HeldInstances holds} it on behalf of
- *     another process
+ * <p>A node can also {@linkplain HeldInstances announce an instance on behalf of another process}.
+ * Such an instance shares the node's {@code status} and {@code isFlapping} only if both run
+ * {@linkplain Holding#BESIDE on the same machine}. Otherwise, the instance is SUSPECT if the node
+ * has lost contact with it, or if the node has been gone for some time.
+ *
+ * <p>An instance of another {@link Site} is SUSPECT if that site is not connected, or if
+ * {@linkplain #isOrphan no node announces the instance any more}.
+ *
+ * @param node the node that runs the instance, or announces it on behalf of another process
  * @param status SUSPECT if that node is {@linkplain Member#isUnresponsive unresponsive}, DEAD if it
- *     is {@linkplain Catalog#dead dead}, otherwise ALIVE. A held instance has the status and {@code
- *     isFlapping} of its node only if it runs {@linkplain Holding#BESIDE beside} it. Otherwise it
- *     is SUSPECT if the node that holds it has lost contact with it, or has been gone for some
- *     time. An instance of another site is SUSPECT if that site is not linked, or if {@linkplain
- *     #isOrphan no node announces it any more}
+ *     is {@linkplain Catalog#dead dead}, otherwise ALIVE
  * @param isFlapping whether that node has failed and come back several times
- * @param instance what that node has announced
- * @param hold the details of a held instance, or empty if the node runs the instance itself
+ * @param instance the instance as that node has announced it
+ * @param hold the details of an instance that is announced on behalf of another process, or empty
+ *     if the node runs the instance itself
  * @since 0.1.0
  */
 public record CatalogEntry(
@@ -43,7 +47,7 @@ public record CatalogEntry(
      * @param claim a version number that increases with each change of the instance, but not if
      *     another node takes it over
      * @param isOrphan whether the node has died, left, restarted or lost touch with the instance,
-     *     and no other holds it
+     *     and no other node announces the instance
      */
     @UnstableApi
     public record Hold(Holding holding, long claim, boolean isOrphan) {
@@ -109,8 +113,8 @@ public record CatalogEntry(
     }
 
     /**
-     * Returns the {@linkplain Instance.Remote#weight weight} of the instance's site; 100 for this
-     * site.
+     * Returns the {@linkplain Instance.Remote#weight percentage} of its usual failover calls that
+     * the instance's {@link Site} accepts. This is 100 for an instance of the local site.
      */
     @UnstableApi
     public int siteWeight() {

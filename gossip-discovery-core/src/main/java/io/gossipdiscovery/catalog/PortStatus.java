@@ -12,9 +12,9 @@ import io.gossipdiscovery.annotation.UnstableApi;
 @UnstableApi
 public enum PortStatus {
     /**
-     * A program has answered the latest check, no check has failed, and no new instance has
-     * replaced this one. The instance is probably running, although a proxy in front of a stopped
-     * instance would look the same.
+     * The instance is probably running: its port answered the latest check, no earlier check has
+     * failed, and no newly registered instance seems to have replaced it. This is not proof,
+     * because a proxy in front of a stopped instance would answer too.
      */
     ANSWERING,
 

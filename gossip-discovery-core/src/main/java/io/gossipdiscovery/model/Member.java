@@ -44,7 +44,8 @@ public record Member(
     }
 
     /**
-     * Creates a member with no record of repeated failures. If it is SUSPECT, it is unresponsive.
+     * Creates a member whose {@code isFlapping} and {@code isSilent} are false, and whose {@code
+     * isUnresponsive} is true if the status is SUSPECT.
      */
     @UnstableApi
     public Member(

@@ -77,9 +77,9 @@ public record SiteLink(
     /**
      * Checks the values, and escapes the invisible characters of the problem.
      *
-     * @throws IllegalArgumentException if a name is {@linkplain #isName no name of a site}, if both
-     *     are equal, if the order is negative, if the time is before 1970, or if the round trip is
-     *     negative or longer than a day
+     * @throws IllegalArgumentException if a name is {@linkplain #isName not a valid site name}, if
+     *     both names are equal, if the order is negative, if the time is before 1970, or if the
+     *     round trip is negative or longer than a day
      */
     public SiteLink {
         if (!isName(home) || !isName(site) || home.equals(site)) {

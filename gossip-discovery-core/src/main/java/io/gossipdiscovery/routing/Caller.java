@@ -67,8 +67,9 @@ public final class Caller<T> {
     public static final Duration DEFAULT_EJECTION_TIME = Duration.ofMinutes(5);
 
     /**
-     * The step of a golden ratio sequence. Adding it repeatedly modulo 1 spreads calls more evenly
-     * than random numbers would.
+     * The amount by which {@link #levelFraction} advances with each call, modulo 1. Steps of the
+     * golden ratio cover the range from 0 to 1 more evenly than random numbers, so even a few calls
+     * are split in the intended proportions.
      */
     private static final double GOLDEN_STEP = (Math.sqrt(5) - 1) / 2;
 
@@ -125,9 +126,9 @@ public final class Caller<T> {
     private double levelFraction;
 
     /**
-     * The list that {@link #isEnough} accepted despite its failing instances, so that {@link
-     * #choose} can send one of them a trial call to test whether it has recovered. Null if there is
-     * none.
+     * A list of instances that {@link #isEnough} accepted only in order to test whether a failing
+     * instance has recovered, or null if there is none. When {@link #choose} receives this list, it
+     * deliberately picks a failing instance.
      */
     private @Nullable List<T> acceptedForTrial;
 
@@ -182,8 +183,8 @@ public final class Caller<T> {
      * Replaces the instances of the service. This costs nothing if the list is the same object as
      * the last time, so call it before each pick.
      *
-     * @param needed the number of instances below which standby instances receive part of the
-     *     calls; at least 1
+     * @param needed the minimum number of instances that the service should have, at least 1. If it
+     *     has fewer, some of the calls go to {@link Priority#STANDBY} instances
      */
     public synchronized void update(List<Candidate<T>> latest, int needed, long nowNanos) {
         if (latest == candidates && needed == this.needed) {
@@ -231,8 +232,9 @@ public final class Caller<T> {
         before.remove(target, record);
         boolean returns = !isKnown || latest.priority().compareTo(record.candidate.priority()) < 0;
         if (returns && isRecent(lastStandbyCallNanos, FAILOVER_PAUSE_NANOS, nowNanos)) {
-            // This instance has appeared or improved during a failover. Ramp up its traffic, so
-            // that calls return gradually from the standby instances.
+            // Calls are currently failing over to standby instances, and this instance is new or
+            // has gained a higher priority. Raise its traffic gradually, so that it does not get
+            // all those calls at once.
             record.health.restart(nowNanos);
         }
         record.candidate = latest;
@@ -305,8 +307,8 @@ public final class Caller<T> {
 
     private List<Member<T>> membersOf(Offer offer) {
         List<Member<T>> offered = new ArrayList<>(select(offer, withoutEjected(members)));
-        // Keep every API version in the list, even if its instances are all unreachable. Otherwise,
-        // the application's rules might fall back to a different version.
+        // If all instances of an API version were excluded as unreachable, add them back.
+        // Otherwise, the application's routing rules might send the call to a different version.
         Set<String> versions = new HashSet<>(Set.of(""));
         offered.forEach(it -> versions.add(it.candidate().apiVersion()));
         select(offer, members).stream()
@@ -354,9 +356,9 @@ public final class Caller<T> {
                 hasFailing |= health == 0;
             }
         }
-        // Occasionally accept the list despite its failing instances, to test whether they have
-        // recovered. Given a wider list, a routing rule such as subsetting may select other
-        // instances, so these would otherwise never be called again.
+        // If a test of the failing instances is overdue, accept the list so that one of them gets
+        // this call. Rejecting it makes the application apply its routing rules to a longer list,
+        // from which they may always select other instances. A recovery would then go unnoticed.
         if (good < wanted && hasFailing && tried.isEmpty() && trials.isOverdue()) {
             acceptedForTrial = left;
             return true;
@@ -426,8 +428,9 @@ public final class Caller<T> {
         }
         PriorityLevel<T> drawn = levels.get(TrafficSplit.draw(shares, fraction));
         PriorityLevel<T> substitute = TrafficSplit.substitute(levels, drawn, nowNanos);
-        // Send the call to a substitute zone or priority level only if the instance chosen there
-        // has spare capacity, because it may be serving other callers too.
+        // Divert the call to another zone or priority level only if the instance chosen there has
+        // spare capacity, because that instance may have callers of its own. Otherwise, the call
+        // stays in its original zone or level.
         PriorityLevel<T> own = drawn.isZone ? levels.get(0) : drawn;
         if (substitute != own) {
             Member<T> other = chooseIn(substitute, tried, nowNanos);
@@ -462,9 +465,10 @@ public final class Caller<T> {
     }
 
     /**
-     * Narrows the priority levels for a retry. A remote site in which an attempt has failed is
-     * skipped, unless only last resorts would remain. The local site is skipped only if all its
-     * instances were tried and other sites already take part of the calls.
+     * Returns the priority levels that a retry may use. Another site is excluded once an attempt
+     * there has failed. The local site is excluded only if all its instances were tried and some
+     * calls already fail over to other sites. If that leaves nothing better than {@link
+     * Priority#LAST_RESORT}, all levels are returned.
      */
     private List<PriorityLevel<T>> withoutTriedSites(
             List<PriorityLevel<T>> levels, Collection<Target> tried) {
@@ -556,7 +560,8 @@ public final class Caller<T> {
         if (outcome != Outcome.ABANDONED) {
             recentCalls.add(outcome.isFault(), nowNanos);
         } else if (record.group.isHanging(nowNanos - call.startNanos)) {
-            // A call that was abandoned after hanging has failed.
+            // A cancelled call is normally not counted. This one had already waited far too long
+            // for a response, so count it as a failure.
             recentCalls.add(true, nowNanos);
         }
         if (record.isGone) {

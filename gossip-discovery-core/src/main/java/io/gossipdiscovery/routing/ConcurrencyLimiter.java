@@ -16,8 +16,9 @@ import java.util.concurrent.TimeUnit;
  */
 final class ConcurrencyLimiter {
     /**
-     * A call whose end is never reported stops counting as running after this many seconds, or
-     * after this multiple of the usual call duration if that is longer.
+     * A call whose end is never reported stops counting as running after this many seconds. If
+     * calls usually take longer than a second, the timeout is their usual duration multiplied by
+     * this number.
      */
     private static final int EXPIRY_SECONDS = 10;
 
@@ -28,8 +29,8 @@ final class ConcurrencyLimiter {
     private static final double BACKLOG_FACTOR = 2;
 
     /**
-     * The concurrency limit converges to the load at which calls take this multiple of their usual
-     * duration.
+     * The target duration of a call, as a multiple of the usual duration. A faster response raises
+     * the concurrency limit, and a slower response lowers it.
      */
     private static final double TARGET_FACTOR = 1.5;
 
@@ -37,21 +38,24 @@ final class ConcurrencyLimiter {
     private static final double STEP = 0.05;
 
     /**
-     * The lower bound of the concurrency limit. At zero or below, the instance takes no calls
-     * beyond its round robin share. The bound keeps the limit close to zero, so that it recovers
-     * soon after an overload.
+     * The lowest value to which the concurrency limit can fall. At zero or below, no calls are
+     * redirected to the instance from other instances. Letting the limit fall further would only
+     * delay its recovery after an overload.
      */
     private static final double MIN_LIMIT = -1;
 
     /**
-     * An instance that answers in less than this fraction of the usual duration may not be doing
-     * the work, so no extra calls are redirected to it.
+     * An instance is suspiciously fast if its calls take less than this fraction of the service's
+     * usual duration. It may be answering without doing the work, so no extra calls are redirected
+     * to it.
      */
     private static final double TOO_QUICK_FACTOR = 0.25;
 
     /**
-     * An instance counts as suspiciously fast only if the geometric mean of its call durations is
-     * also below this fraction of the usual one.
+     * A second condition for treating an instance as suspiciously fast, besides {@link
+     * #TOO_QUICK_FACTOR}: the geometric mean of its call durations must be below this fraction of
+     * its group's geometric mean. Unlike the average, that mean is not distorted by a few very long
+     * calls.
      */
     private static final double TYPICAL_FACTOR = 0.75;
 
@@ -62,8 +66,8 @@ final class ConcurrencyLimiter {
     private static final int DURATION_WINDOW = 20;
 
     /**
-     * How long after a sign of overload an idle instance may again take calls from another priority
-     * level.
+     * An idle instance normally accepts a failover call regardless of its concurrency limit. After
+     * a sign of overload, such as HTTP 503, that exception is suspended for this long.
      */
     private static final long OVERLOAD_MEMORY_NANOS = TimeUnit.SECONDS.toNanos(10);
 

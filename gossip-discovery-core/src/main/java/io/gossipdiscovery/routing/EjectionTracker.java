@@ -26,8 +26,8 @@ final class EjectionTracker {
     private static final long CHECK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /**
-     * The limit on concurrent connection checks, at which rechecks of unreachable instances are
-     * postponed. The first check after a failure is never postponed.
+     * While this many connection checks are running, the periodic rechecks of unreachable instances
+     * wait. The first check after a failed call starts regardless of this limit.
      */
     private static final int MAX_RUNNING_CHECKS = 4;
 
@@ -71,8 +71,9 @@ final class EjectionTracker {
 
     void callFailed(Call<?> call, ConnectionFailure failure, long nowNanos) {
         InstanceRecord record = call.record;
-        // Do not eject an instance that has answered other calls since this one started, unless it
-        // refused the connection. This application may just be overloaded.
+        // If the instance has answered another call since this one started, it is reachable, and
+        // the failure may be due to overload in this application. Keep using the instance, unless
+        // it actually refused the connection.
         if (failure != ConnectionFailure.REFUSED && record.hasAnsweredSince(call.startNanos)) {
             return;
         }
@@ -86,8 +87,8 @@ final class EjectionTracker {
         InstanceRecord record = call.record;
         record.answeredNanos = nowNanos;
         Ejection ejection = record.ejection;
-        // Only a call that started after the ejection can end it, because a stopping server still
-        // answers the calls that it accepted earlier.
+        // A response readmits an ejected instance only if the call started after the ejection. An
+        // older call proves nothing, because a stopping server still finishes accepted calls.
         if (ejection != null && call.startNanos - ejection.sinceNanos() >= 0) {
             end(record, nowNanos);
             if (ejection.failure() != ConnectionFailure.REFUSED) {

@@ -95,8 +95,8 @@ public record Failover(int here, int needed, Map<String, Double> shares) {
         }
         List<E> called = new ArrayList<>(levels.get(0));
         if (!candidate.apply(called.get(0)).site().isEmpty()) {
-            // All calls go to another site, so remove duplicate addresses. That site's ingress
-            // proxy is listed several times only to weight it against local instances.
+            // Another site's ingress proxy is listed several times to give it more weight than a
+            // local instance. No local instance gets calls in this case, so remove the duplicates.
             Set<Target> seen = new HashSet<>();
             called.removeIf(it -> !seen.add(target.apply(it)));
             return called;

@@ -21,9 +21,9 @@ final class HealthScore {
     static final double RECOVERED_RATE = 0.25;
 
     /**
-     * Calls do not fail over to a group of instances whose rate of responses such as HTTP 404
-     * exceeds that of the original group by more than this. Such instances probably cannot serve
-     * the requests.
+     * Prevents a failover to instances that cannot serve the requests and decline them, for example
+     * with HTTP 404. The fraction of calls that the failover target declines may exceed that of the
+     * original instances by at most this value.
      */
     static final double MAX_EXTRA_DECLINE_RATE = 0.5;
 
@@ -88,9 +88,10 @@ final class HealthScore {
     }
 
     /**
-     * Records the outcome of a call. If calls to all instances of the site have been failing, a
-     * single fault marks this instance as failing, so that a large site fails over almost as
-     * quickly as a small one.
+     * Updates the failure rate with the outcome of a call. After a long series of failures across
+     * the site's instances, one failure is enough to mark this instance as failing. Otherwise, each
+     * instance would have to fail several times, and a large site would take much longer to fail
+     * over than a small one.
      *
      * @param faultsInARow the number of consecutive failed calls across the instance's {@link
      *     SiblingBaseline group}, including this call, or 0 if this call did not fail

@@ -29,9 +29,9 @@ final class InstanceRecord {
     Candidate<?> candidate;
 
     /**
-     * The round robin counter of any {@link PriorityLevel} whose first member is this instance. The
-     * level cannot store the counter itself, because it is rebuilt for each call if the application
-     * filters the instances.
+     * The round robin position of the {@link PriorityLevel} (group of instances) in which this
+     * instance comes first. It is stored in this record because the level may be rebuilt for every
+     * call, which would reset a counter of its own.
      */
     int roundRobinCounter;
 
@@ -42,8 +42,8 @@ final class InstanceRecord {
     boolean picksRandomlyNext;
 
     /**
-     * The connection failure for which the instance is excluded from limiter balancing, or null if
-     * it is not excluded.
+     * The connection failure for which the instance is excluded from load balancing, or null if it
+     * is not excluded.
      */
     @Nullable Ejection ejection;
 
@@ -63,8 +63,8 @@ final class InstanceRecord {
     @Nullable Long answeredNanos;
 
     /**
-     * Whether this was the only instance that the application's routing rules allowed when it was
-     * last chosen.
+     * Whether the load balancer had no alternative when it last chose this instance, because the
+     * application's routing rules, such as sticky sessions, allowed no other.
      */
     boolean isPinned;
 
@@ -102,9 +102,9 @@ final class InstanceRecord {
         if (!detector.isOutlier()) {
             outlierSinceNanos = nowNanos;
         }
-        // For outlier detection, ignore a response such as HTTP 404 if the call was pinned to this
-        // instance, as with sticky sessions. The other instances get different requests, so their
-        // rates are not comparable.
+        // If routing rules such as sticky sessions forced the call to this instance, do not count a
+        // response such as HTTP 404 against it. The other instances get different requests, so
+        // having more 404s than they do does not make it an outlier.
         if (!call.isPinned || outcome != Outcome.DECLINED) {
             detector.add(isSuccess, isSlow, nowNanos);
         }

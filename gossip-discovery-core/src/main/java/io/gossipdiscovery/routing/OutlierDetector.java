@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class OutlierDetector {
     /**
-     * The test is tuned to detect an instance on which this fraction of the calls fail or are slow,
-     * on top of the rate of the other instances.
+     * The size of the fault that the statistical test is tuned to detect: an instance that fails or
+     * delays this fraction of the calls which the service's other instances would handle well.
      */
     private static final double EXTRA_BAD_SHARE = 1 / 3.0;
 
@@ -32,18 +32,23 @@ final class OutlierDetector {
     private static final double PRIOR_BAD_SHARE = 0.2;
 
     /**
-     * The cap on the suspicion score, which diverts calls away from an instance. The cap ensures
-     * that a recovered instance regains its normal share within a minute.
+     * The maximum suspicion score. An instance's score rises with each failed call, and the higher
+     * it is, the fewer calls the instance gets. The score falls by one every ten seconds, so with
+     * this maximum a recovered instance gets its normal traffic back within a minute.
      */
     private static final double MAX_SUSPICION = 7;
 
     /**
-     * The cap on the suspicion score that slow but successful calls can cause, so that a slow
-     * instance loses less traffic than a failing one.
+     * Calls that are slow but successful raise an instance's suspicion score only up to this value.
+     * A higher score diverts more calls, so a slow instance loses less traffic than a failing one,
+     * which can reach {@link #MAX_SUSPICION}.
      */
     private static final double MAX_SUSPICION_IF_SLOW = 3;
 
-    /** The time in which the suspicion score decays by one. */
+    /**
+     * An instance's suspicion score, which rises with bad calls and diverts traffic from it, falls
+     * by one in this time.
+     */
     private static final double FADE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
@@ -53,18 +58,23 @@ final class OutlierDetector {
     private static final long EVIDENCE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /**
-     * An instance becomes an outlier when its evidence score exceeds this value, and remains one
-     * until the score falls to half of it.
+     * An instance is reported as an outlier when its evidence score, which grows while it has more
+     * bad calls than the other instances, exceeds this value. It remains an outlier until the score
+     * falls to half of this value.
      */
     private static final double OUTLIER_EVIDENCE = 20;
 
     /**
-     * The maximum evidence score, which ensures that a recovered instance soon stops being an
-     * outlier.
+     * The maximum of the score that marks an instance as an outlier. It is only slightly above the
+     * threshold {@link #OUTLIER_EVIDENCE}, so that the score falls back soon after a recovery,
+     * however long the instance was failing.
      */
     private static final double MAX_EVIDENCE = 24;
 
-    /** A decayed call count below this value is treated as zero. */
+    /**
+     * The counts of recent calls decay exponentially towards zero. A count below this value is
+     * treated as no calls, to avoid dividing by a rounding error.
+     */
     private static final double MIN_RECENT_CALLS = 1e-6;
 
     private final SiblingBaseline group;

@@ -127,15 +127,18 @@ final class PriorityLevel<T> {
         return members.get(0).candidate.siteWeight();
     }
 
-    /** Returns the number of instances, or the limit if there are more. */
+    /**
+     * Returns the number of distinct instances in this priority level, but at most {@code limit}.
+     */
     int instances(int limit) {
         return limit == 1 ? 1 : Math.min(limit, distinct().size());
     }
 
     /**
-     * Returns the sum of the instances' health scores, capped at {@code limit}. The cap is
-     * multiplied by the best score. Otherwise, many instances in slow start would add up to full
-     * health, and get all their traffic back at once.
+     * Returns how many fully healthy instances this level is equivalent to. This is the sum of the
+     * instances' health scores (0 to 1 each), but at most {@code limit} times the best score.
+     * Without that bound, twenty recovering instances with a score of 0.05 would count as one
+     * healthy instance, and could get all their traffic back at once.
      */
     double health(int limit, long nowNanos) {
         if (limit == 1 && members.get(0).record.health.at(nowNanos) == 1) {
@@ -233,9 +236,9 @@ final class PriorityLevel<T> {
         if (siblings == 0 || suspicion <= TOLERATED_SUSPICION && !hasBacklog) {
             return members.get(position);
         }
-        // Draw a random threshold for redirecting the call, so that traffic shifts gradually. An
-        // instance whose suspicion score exceeds the others' by d keeps a fraction e^(1-d) of its
-        // calls.
+        // Redirect the call if this instance's suspicion score exceeds another instance's by more
+        // than a margin. The margin is random, so that traffic shifts gradually: an instance keeps
+        // all its calls at a difference of 1, about 37 % at 2, and about 14 % at 3.
         double margin = TOLERATED_SUSPICION - Math.log(1 - random.getAsDouble());
         int first = (int) (random.getAsDouble() * siblings);
         for (int i = 0; i < Math.min(MAX_ASKED, siblings); i++) {

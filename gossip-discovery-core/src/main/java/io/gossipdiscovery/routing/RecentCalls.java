@@ -16,8 +16,8 @@ final class RecentCalls {
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /**
-     * How long calls must keep failing before that is reported. This leaves 5 s of margin for the
-     * guarantee that a problem is visible within 30 s.
+     * How long calls must keep failing before the service is reported as failing. The problem
+     * should be visible to operators within 30 s, and this value leaves 5 s for reporting it.
      */
     private static final long FAILING_NANOS = 25 * SECOND_NANOS;
 
@@ -82,8 +82,9 @@ final class RecentCalls {
     }
 
     /**
-     * Returns whether most recent calls have failed. The method looks back just far enough to cover
-     * both the minimum number of failures and the minimum duration.
+     * Returns whether most recent calls have failed. The period examined ends with the latest call,
+     * and reaches back until it spans {@link #FAILING_NANOS} and contains {@link #MIN_FAILURES}
+     * failures.
      */
     synchronized boolean areFailing(long nowNanos) {
         if (seconds.isEmpty() || haveRecovered()) {

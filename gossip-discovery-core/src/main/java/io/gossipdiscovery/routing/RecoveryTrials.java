@@ -31,8 +31,8 @@ final class RecoveryTrials {
     private final DoubleSupplier random;
 
     /**
-     * Counts down the calls until the next trial. It is 0 if a trial is due, and -1 if one is
-     * overdue.
+     * The number of calls until a failing instance is next tested with a trial call. It is 0 if the
+     * current call should be that trial, and -1 if an earlier call should have been.
      */
     private int callsUntilTrial;
 

@@ -26,7 +26,10 @@ public final class Route {
     private final List<Candidate<CatalogEntry>> candidates;
     private final int needed;
 
-    /** For each instance of the service, the reason that applies if it gets no calls. */
+    /**
+     * Maps each instance of the service to the explanation to show if the route leaves it out.
+     * Instances that currently get calls have an entry too.
+     */
     private final Map<CatalogEntry, Reason> reasons;
 
     private final List<CatalogEntry> remote;

@@ -52,7 +52,8 @@ import java.util.stream.Stream;
  */
 public final class Router {
     /**
-     * The cache is cleared when its size exceeds the number of known service names by this much.
+     * Limits the cached routes of services that do not exist, or no longer do. The cache is cleared
+     * when it has this many more entries than the catalog's services can account for.
      */
     private static final int MAX_OUTDATED = 64;
 
@@ -113,7 +114,10 @@ public final class Router {
         return new Router(filter, false, failsOver);
     }
 
-    /** Returns a router that does not replace missing instances by those of other sites. */
+    /**
+     * Returns a router that never fails over to other sites (linked clusters), even if the local
+     * site has too few instances.
+     */
     @UnstableApi
     public Router withoutFailover() {
         return new Router(filter, needsPort, false);
@@ -166,9 +170,10 @@ public final class Router {
         List<Candidate<CatalogEntry>> candidates = new ArrayList<>();
         for (CatalogEntry entry : here) {
             Reason reason = reasons.get(entry);
-            // Give all suspect or dead local instances whose port answers the same rank, so that
-            // they share the calls. Instances of other sites are excluded: they all become suspect
-            // at once, so the first to pass its port check would briefly get all calls.
+            // A suspect or dead instance whose port still answers is probably running. Rank all
+            // such instances equally, so that they share the calls. Do not do this for another
+            // site: its instances all become suspect at once, and the first to pass its port check
+            // would briefly get all calls.
             boolean sharesCalls = entry.site().isEmpty() && isAnswering(entry, reason, checks);
             add(candidates, entry, sharesCalls ? Reason.SUSPECT : reason, "");
         }
@@ -254,9 +259,10 @@ public final class Router {
             @Nullable Reason reason,
             String site) {
         Priority priority = site.isEmpty() ? Priority.HEALTHY : Priority.STANDBY;
-        // Call statistics are reset when this value changes. For an instance announced on behalf of
-        // another process, use its version number instead of the node id, so that the statistics
-        // survive when a different node takes over announcing it.
+        // This value identifies the process behind the instance, and the load balancer resets its
+        // statistics when it changes. Normally it is the node's id. An instance announced on behalf
+        // of another process can move between nodes without restarting, so it is identified by the
+        // version number of its announcement.
         Object process = entry.hold().<Object>map(CatalogEntry.Hold::claim).orElse(entry.node());
         Candidate<CatalogEntry> candidate =
                 Candidate.of(entry, priority).withSite(site).withProcess(process);

@@ -11,8 +11,8 @@ import java.util.List;
  */
 final class TrafficSplit {
     /**
-     * The minimum difference between the failure rates of two priority levels at which one counts
-     * as better.
+     * Calls fail over from one priority level to another only if the other level does clearly
+     * better. This is the difference in failure rate (0 to 1) that counts as clearly better.
      */
     private static final double CLEAR_DIFFERENCE = 0.25;
 
@@ -103,9 +103,9 @@ final class TrafficSplit {
     }
 
     /**
-     * Returns the level that should take the calls of the given level, as far as its capacity
-     * allows. This is the given level itself, unless all its instances are failing and another
-     * level fails clearly less often.
+     * Returns the priority level to which the calls of {@code own} should fail over. If all
+     * instances of {@code own} are failing, this is a level that fails clearly less often.
+     * Otherwise, or if there is no such level, it is {@code own} itself.
      */
     static <T> PriorityLevel<T> substitute(
             List<PriorityLevel<T>> levels, PriorityLevel<T> own, long nowNanos) {

@@ -48,10 +48,11 @@ public final class GossipChannels {
     }
 
     /**
-     * Does the same as {@link #newBuilder(GossipDiscovery, String, ChannelCredentials)}, with the
-     * filters of a router.
+     * Returns a builder like {@link #newBuilder(GossipDiscovery, String, ChannelCredentials)}, for
+     * a channel that calls only the instances which pass a router's filters.
      *
-     * @param router is asked after each change of the catalog, on the channel's offload executor
+     * @param router selects the instances. It runs on the channel's offload executor after each
+     *     change of the catalog
      */
     public static ManagedChannelBuilder<?> newBuilder(
             GossipDiscovery node, Router router, String target, ChannelCredentials credentials) {

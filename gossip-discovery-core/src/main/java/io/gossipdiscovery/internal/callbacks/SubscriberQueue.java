@@ -40,7 +40,8 @@ public final class SubscriberQueue implements EventQueue {
     private final Consumer<SubscriberQueue> unregister;
     private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
     private final List<Consumer<EventsLost>> lossListeners = new CopyOnWriteArrayList<>();
-    // Synchronize on this map to access it.
+    // The undelivered notifications about lost events, by publisher. Synchronize on this map to
+    // access it.
     private final Map<NodeId, EventsLost> losses = new LruMap<>(MAX_LOSSES);
     private volatile @Nullable Thread lastThread;
 
@@ -122,8 +123,8 @@ public final class SubscriberQueue implements EventQueue {
             try {
                 all = List.copyOf(losses.values());
             } finally {
-                // Clear the map even if copying fails, because the next notification is scheduled
-                // only when the map is empty.
+                // Clear the map even if copying it throws. This method is scheduled only when a
+                // loss is added to an empty map, so otherwise it would never run again.
                 losses.clear();
             }
         }

@@ -23,9 +23,9 @@ public final class CatalogKeeper {
     private final PortChecks checks = new PortChecks();
 
     /**
-     * The time at which each node that announced instances for other processes died, left or
-     * restarted. After {@link MemberCatalog#ORPHAN_TIME}, those instances are marked as suspect and
-     * the entry is removed.
+     * Maps each departure of a node to the time at which it was noticed. Only nodes that announced
+     * instances for other processes or links to other sites are tracked. After {@link
+     * MemberCatalog#ORPHAN_TIME}, those instances are marked as suspect and the entry is removed.
      */
     private final Map<MemberCatalog.HolderEnd, Long> endedNanos = new HashMap<>();
 

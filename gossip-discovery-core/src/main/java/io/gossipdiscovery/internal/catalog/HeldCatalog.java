@@ -41,7 +41,8 @@ final class HeldCatalog {
     static final HeldCatalog EMPTY = new HeldCatalog(Map.of(), List.of(), List.of(), 0, null);
 
     /**
-     * Orders the announcements of one instance so that the one to list in the catalog comes first.
+     * Decides which announcement wins if several nodes announce the same instance. The catalog
+     * lists the one that sorts first.
      */
     private static final Comparator<Copy> RANK =
             Comparator.comparing((Copy copy) -> copy.end != null)
@@ -58,7 +59,8 @@ final class HeldCatalog {
     private final Map<NodeId, Member> holders;
 
     /**
-     * For each instance, what the different nodes have announced about it, sorted by {@link #RANK}.
+     * Maps an instance's key to all announcements of that instance, since several nodes may
+     * announce it. Each list is sorted by {@link #RANK}, so the winning announcement comes first.
      */
     private final Map<Instance.Key, List<Copy>> copies = new HashMap<>();
 
@@ -181,10 +183,12 @@ final class HeldCatalog {
     }
 
     /**
-     * Returns which site links of departed nodes must stay in the catalog. A link is dropped once
-     * its node has restarted and announces it again. After {@link MemberCatalog#ORPHAN_TIME}, only
-     * the latest link to each site is kept, and only while instances of that site remain that no
-     * node announces.
+     * Selects the links to other sites that stay in the catalog although the nodes that ran them
+     * are gone. Without a link, the catalog would not list that site's instances.
+     *
+     * <p>A link is dropped once its node has restarted and announces it again. After {@link
+     * MemberCatalog#ORPHAN_TIME}, only the latest link to each site is kept, and only while the
+     * catalog has {@linkplain CatalogEntry#isOrphan orphaned} instances of that site.
      */
     private List<EndedLink> stillNeeded(List<EndedLink> ended, List<Site.Link> live) {
         List<EndedLink> needed = new ArrayList<>();
@@ -248,9 +252,10 @@ final class HeldCatalog {
         for (Member it : holders.values()) {
             MemberCatalog.HolderEnd end = new MemberCatalog.HolderEnd(it);
             if (speaking.contains(it.id())) {
-                // Keep the instances with which the member had lost contact, in case it has now
-                // released them. The constructor discards those that it still announces or has
-                // withdrawn.
+                // A member may stop announcing an instance merely because it cannot reach it. Such
+                // an instance may still be running, so keep it as an orphan. The constructor
+                // discards the orphan if the member still announces the instance or has explicitly
+                // withdrawn it.
                 it.held().stream()
                         .filter(held -> isDoubted(held, next.getOrDefault(it.id(), it)))
                         .forEach(held -> nextOrphans.add(Copy.orphan(held, end, true)));
@@ -308,9 +313,10 @@ final class HeldCatalog {
     }
 
     /**
-     * Removes {@linkplain CatalogEntry#isOrphan orphans} (instances that no node announces any
-     * more) that are obsolete. An orphan is obsolete if a member now uses its address, or if it has
-     * been demoted to suspect and another node has replaced the one that announced it.
+     * Removes obsolete {@linkplain CatalogEntry#isOrphan orphans}, which are instances that no node
+     * announces any more. An orphan is obsolete if a member now uses its host and port. An orphan
+     * that is already marked as suspect is also obsolete if its former node has a {@linkplain
+     * #isSuccessor successor}, which would announce the instance if it existed.
      */
     HeldCatalog withoutReplacedOrphans(List<Member> changed, List<Member> all) {
         if (orphans.isEmpty()) {
@@ -339,9 +345,12 @@ final class HeldCatalog {
     }
 
     /**
-     * Returns whether a member has replaced the node that used to announce the given instance, and
-     * would therefore announce it too if it still existed. A restarted Eureka bridge does not
-     * qualify, because it learns of each client only from the client's next heartbeat.
+     * Returns whether {@code member} has taken over from the departed node that announced {@code
+     * orphan}. A successor would announce the instance if it still existed, so the orphan can be
+     * removed.
+     *
+     * <p>A restarted Eureka bridge is not a successor, because it does not know a running client
+     * until that client's next heartbeat.
      */
     private static boolean isSuccessor(Member member, Copy orphan) {
         Member ended = Objects.requireNonNull(orphan.end).holder;
@@ -352,8 +361,10 @@ final class HeldCatalog {
         if (site.isEmpty()) {
             return isRestart && orphan.isBeside();
         }
-        // A member without a link to the site is still a successor if it is the old node restarted,
-        // or has one of its other links. The site was then removed from the configuration.
+        // The instance runs in another site, so a member with a working link to that site is a
+        // successor. The site may also have been removed from the configuration. In that case, the
+        // successor is the restarted node, or a member that links to another of the old node's
+        // sites.
         return stateOfLink(member, site.get())
                 .map(it -> it == SiteLink.State.LINKED || it == SiteLink.State.EXPORT_ONLY)
                 .orElseGet(
@@ -392,8 +403,9 @@ final class HeldCatalog {
     }
 
     /**
-     * Returns the deaths, departures and restarts of nodes whose announced instances or site links
-     * are still within their grace period, {@link MemberCatalog#ORPHAN_TIME}.
+     * Returns the node departures for which the grace period {@link MemberCatalog#ORPHAN_TIME} is
+     * still running. A departure is included only if the catalog still has instances or site links
+     * that the node announced.
      */
     List<MemberCatalog.HolderEnd> ends() {
         return Stream.concat(

@@ -93,8 +93,9 @@ public final class HeldInstanceClaims {
     }
 
     /**
-     * Returns the lowest claim (version number) that gets the instance listed, given an earlier
-     * announcement with the same key.
+     * Returns the version number ("claim") with which to announce an instance. An unchanged
+     * instance keeps the number of the earlier announcement. A changed or previously withdrawn
+     * instance needs a higher number, so that it overrides that announcement.
      */
     private static long neededClaim(Instance instance, @Nullable HeldInstance earlier) {
         if (earlier == null) {

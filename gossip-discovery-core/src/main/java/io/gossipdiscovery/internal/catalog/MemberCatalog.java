@@ -204,9 +204,9 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Computes the dead instances after a membership change. An instance is dead if its member
-     * disappears without leaving gracefully. It stays dead, even after the member is forgotten,
-     * until a node is alive at that address again.
+     * Computes the instances of dead nodes after a membership change, by service name. A member's
+     * instances are added when it disappears without leaving gracefully. They are removed when a
+     * node is alive at that member's address again, or when a live member uses their host and port.
      */
     private Map<String, List<CatalogEntry>> nextDead(
             Collection<Member> old, List<Member> changed, List<Member> all) {
@@ -254,8 +254,9 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Returns the local site's live instances that are new since {@code earlier}, meaning that it
-     * listed no live or dead instance of their service at the same address.
+     * Returns the live instances of the local site that have appeared since the catalog {@code
+     * earlier}. An instance is not new if {@code earlier} already listed its service at the same
+     * address, whether live or dead.
      */
     List<Instance> arrivalsSince(MemberCatalog earlier) {
         List<Instance> arrivals = new ArrayList<>();
@@ -308,9 +309,9 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Returns the deaths, departures and restarts since {@code earlier} of nodes that announced
-     * instances for other processes. Pass each to {@link #afterOrphanTime} after {@link
-     * #ORPHAN_TIME}.
+     * Finds the nodes that announced instances for other processes and have died, left or restarted
+     * since the catalog {@code earlier}. The caller must wait for {@link #ORPHAN_TIME} and then
+     * pass each result to {@link #afterOrphanTime}.
      */
     List<HolderEnd> holderEndsSince(MemberCatalog earlier) {
         if (held == earlier.held) {

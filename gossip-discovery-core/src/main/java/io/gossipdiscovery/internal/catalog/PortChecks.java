@@ -49,8 +49,9 @@ public final class PortChecks {
     private static final int CHECKS_PER_SECOND = 50;
 
     /**
-     * How long to wait before acting on a refused connection. Meanwhile, checks of other ports may
-     * show that this node's own network is at fault.
+     * How long to wait before concluding from a refused connection that an instance has stopped, if
+     * a firewall could be the cause. The wait gives checks of other ports time to show that all
+     * connections are being refused.
      */
     private static final long REFUSAL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -99,13 +100,15 @@ public final class PortChecks {
         boolean hasRefused;
 
         /**
-         * Whether an open port is no longer evidence that the instance is running. This is set
-         * after any failed check, and when a new instance has probably replaced this one.
+         * Whether a successful connection no longer shows that the instance is running, because a
+         * proxy or another program may be answering. This is set once a check has failed, or once a
+         * newly registered instance has probably replaced this one.
          */
         boolean isDiscredited;
 
         /**
-         * The time from which a refused connection counts as proof that the instance has stopped.
+         * If the port has refused a connection, the time at which its instances are considered
+         * stopped. It lies in the future while a firewall has yet to be ruled out as the cause.
          */
         long finalNanos;
 
@@ -188,10 +191,12 @@ public final class PortChecks {
     }
 
     /**
-     * Discards failed checks that are probably caused by this node's own network. Timeouts are
-     * discarded if several ports of a site time out and they outnumber its reachable ports and
-     * peers. Refused connections come from a running machine, so they are discarded only if nothing
-     * in that site is reachable.
+     * Discards the failed checks of a site if so many fail that this node's own network is the
+     * likely cause.
+     *
+     * <p>Timeouts are discarded if at least two ports time out, and these outnumber the reachable
+     * ports and peers of the site. A refused connection is stronger evidence, so refusals are
+     * discarded only if there are several and nothing in the site is reachable.
      */
     private void excuseIfManyFail() {
         Map<Optional<String>, List<Port>> sites =
@@ -241,9 +246,9 @@ public final class PortChecks {
             if (port.hasRefused || port.silences > 0) {
                 port.entries.forEach(it -> verdicts.put(it.instance(), PortStatus.UNREACHABLE));
             } else if (port.last == Result.ACCEPTED && !port.isDiscredited) {
-                // Do not report an instance as answering if its Eureka lease has expired, even
-                // though its port is open. In a network failure, the bridge would have entered
-                // self-preservation and kept the lease.
+                // An instance whose Eureka lease has expired is probably broken even though its
+                // port is open, so do not report it as answering. A network failure would not
+                // explain the expiry, because the Eureka bridge stops expiring leases in that case.
                 port.entries.stream()
                         .filter(it -> !hasExpired(it))
                         .forEach(it -> verdicts.put(it.instance(), PortStatus.ANSWERING));
@@ -257,9 +262,12 @@ public final class PortChecks {
     }
 
     /**
-     * Assumes that a newly registered instance replaces one checked instance of the same service,
-     * and stops reporting that one as answering. A proxy can keep the ports of dead instances open,
-     * so they would otherwise accumulate and outnumber the live ones.
+     * Handles a newly registered instance by assuming that it replaces one of the service's
+     * instances whose ports are being checked. That old instance is no longer reported as
+     * answering.
+     *
+     * <p>This matters if a proxy keeps the ports of dead instances open. Each crash would then
+     * leave behind an instance that seems to answer, until these outnumber the live instances.
      */
     void replacedBy(Instance successor) {
         ports.values().stream()

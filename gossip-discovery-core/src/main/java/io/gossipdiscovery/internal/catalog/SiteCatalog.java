@@ -102,8 +102,9 @@ final class SiteCatalog {
     }
 
     /**
-     * Chooses the authoritative report when link nodes disagree about a site: the first in failover
-     * order among the nodes that reply.
+     * Chooses which report to use if several local nodes have a link to the same site. Responsive
+     * nodes are preferred, and among them the node that puts the site earliest in the failover
+     * order.
      */
     private static SiteLink leading(List<Site.Link> links) {
         return Collections.min(

@@ -27,8 +27,8 @@ public record KeyRing(List<EncryptionKey> keys) {
                         .distinct()
                         .map(text -> EncryptionKey.parse(text, cluster))
                         .toList();
-        // Only full keys need distinct ids. Read-only keys are derived, so users cannot avoid a
-        // collision between them.
+        // Reject keys whose one-byte ids collide. Read-only keys are exempt, because they are
+        // derived from the cluster keys and users cannot choose them.
         List<EncryptionKey> full = keys.stream().filter(key -> !key.isReadOnly()).toList();
         if (full.stream().map(EncryptionKey::mark).distinct().count() < full.size()) {
             throw new IllegalArgumentException(
@@ -44,9 +44,9 @@ public record KeyRing(List<EncryptionKey> keys) {
     }
 
     /**
-     * Returns a one-byte checksum of all keys except the first, which is the sum of their ids. For
-     * {@code plain}, the id of the first key is used instead of 0, so that every additional entry
-     * changes the sum.
+     * Returns a one-byte checksum of all keys except the first, with which peers can tell whether
+     * they have the same keys. The checksum is the sum of the keys' ids. The entry {@code plain}
+     * has id 0 and would not change the sum, so it counts with the first key's id.
      */
     int otherMarks() {
         int sum = 0;

@@ -47,7 +47,10 @@ final class Nonces {
     private final Session udp = new Session();
     private final Session tcp = new Session();
 
-    /** The wall clock minus the monotonic clock, at the last packet. */
+    /**
+     * The difference between the wall clock and the monotonic clock when the last packet was sent.
+     * A jump in this value suggests that the process was restored from a snapshot.
+     */
     private long offsetMillis;
 
     private long lastUdpNanos;
@@ -84,7 +87,8 @@ final class Nonces {
         private long idLow;
 
         /**
-         * Number of the next packet. At 0, which includes an overflow, the session gets a new id.
+         * The number of the next packet. Whenever it is 0, initially or after wrapping around, a
+         * new session id is generated so that no nonce repeats.
          */
         private int counter;
 

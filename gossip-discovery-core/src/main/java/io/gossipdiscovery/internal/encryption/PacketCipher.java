@@ -75,8 +75,9 @@ public final class PacketCipher {
     private final Map<UUID, Session> sessions;
 
     /**
-     * Maps each peer to the two header bytes of its latest packet that identify its list of keys.
-     * {@link #hasSameKeys} compares them with this node's keys.
+     * Maps a peer's address to a two-byte fingerprint of its encryption keys, taken from the header
+     * of its latest packet. {@link #hasSameKeys} compares this with the fingerprint of this node's
+     * keys.
      */
     private final Map<Address, Integer> peerKeys;
 

@@ -33,7 +33,10 @@ public final class ReadOnlyQueries {
      */
     private static final long BYTES_PER_SECOND = 4 << 20;
 
-    /** The burst size of the rate limit, expressed as a time at the full rate. */
+    /**
+     * Answers may exceed the rate limit in a burst. The burst size is the number of bytes that
+     * {@link #BYTES_PER_SECOND} allows in this time.
+     */
     private static final long BURST_NANOS = TimeUnit.SECONDS.toNanos(4);
 
     /**
@@ -51,9 +54,9 @@ public final class ReadOnlyQueries {
     private @Nullable PacketCipher readers;
 
     /**
-     * The time at which all answers so far would have been sent at exactly {@link
-     * #BYTES_PER_SECOND}. Queries are rejected while this lies {@link #BURST_NANOS} or more in the
-     * future.
+     * The state of the rate limiter. Each answer moves this timestamp into the future by its size
+     * divided by {@link #BYTES_PER_SECOND}. Queries are rejected while the timestamp is at least
+     * {@link #BURST_NANOS} ahead of the current time.
      */
     private long paidNanos;
 

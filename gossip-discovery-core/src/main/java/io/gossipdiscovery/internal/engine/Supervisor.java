@@ -24,8 +24,9 @@ public final class Supervisor {
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /**
-     * The engine is stuck if this many checks in a row find the same overdue timer. One is too few,
-     * because the whole process may have been paused.
+     * The event loop counts as stuck if this many consecutive checks find the same timer overdue. A
+     * single check is not enough, because timers are also overdue just after the whole process was
+     * paused.
      */
     static final int CHECKS_UNTIL_STUCK = 3;
 
@@ -95,7 +96,10 @@ public final class Supervisor {
         engine.eventLoop().failedFatally(new Renewal());
     }
 
-    /** Passed instead of a fatal error when a working engine is replaced deliberately. */
+    /**
+     * A marker that {@link #renew} reports as if it were a fatal error, in order to restart an
+     * engine that has not failed.
+     */
     private static final class Renewal extends RuntimeException {
         private static final long serialVersionUID = 1;
     }
@@ -150,7 +154,8 @@ public final class Supervisor {
     private void restart() throws InterruptedException {
         Engine failed = engine;
         boolean isRenewal = failed.eventLoop().fatalError() instanceof Renewal;
-        // A deliberate replacement starts immediately, unless an earlier attempt has failed.
+        // Pause before restarting after a crash or a failed restart. Only the first attempt of a
+        // restart requested by renew() needs no pause.
         if ((!isRenewal || hasLoggedFailedRestart) && !pause()) {
             return;
         }

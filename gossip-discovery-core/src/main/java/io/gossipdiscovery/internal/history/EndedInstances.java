@@ -50,7 +50,8 @@ final class EndedInstances {
     private final Map<Address, Member> running = new HashMap<>();
 
     /**
-     * For each running member, its instances that this node has never seen as UP. No set is empty.
+     * Maps the address of a running member to those of its instances that this node has never seen
+     * as UP. Members without such instances have no entry.
      */
     private final Map<Address, Set<Instance.Key>> neverUp = new HashMap<>();
 
@@ -137,8 +138,8 @@ final class EndedInstances {
         if (last != null && last.metadata().equals(after.metadata())) {
             return;
         }
-        // Forget that an instance stopped if it is registered again. After a restart of its
-        // process, wait until the instance is UP.
+        // Remove an instance from the list of stopped instances when it comes back. If the same
+        // process registers it again, any status will do. A new process must report it as UP.
         Set<Identity> all = identities(after);
         Set<Identity> up =
                 identities(after.instances().stream().filter(EndedInstances::isUp).toList());

@@ -44,7 +44,9 @@ public final class History implements SwimListener {
 
     static final Duration REMEMBERED = Duration.ofHours(1);
 
-    /** Minimum time between two history entries for published events with the same name. */
+    /**
+     * An application event is recorded in the history at most once per event name in this interval.
+     */
     private static final Duration PUBLISHED_INTERVAL = Duration.ofMinutes(10);
 
     /**

@@ -144,8 +144,9 @@ final class MemberHistory {
      * @param before previous state of the member, or null if it is new or has restarted
      */
     private Status nextStatus(@Nullable Member before, Member after, Instant now) {
-        // If the member started after this node, its status has only just begun. Otherwise, it is
-        // unknown since when a newly found member has had its status.
+        // For a newly discovered member, the current time is the start of its status only if it
+        // started after this node. An older member may have had its status for a long time, so the
+        // start is left unknown.
         boolean sawStart = after.id().generation() >= history.self.generation();
         Instant since = before != null || sawStart ? now : null;
         if (before != null && before.status() == after.status()) {

@@ -15,7 +15,10 @@ import java.util.TreeMap;
 public final class SettingsReportFormat {
     private SettingsReportFormat() {}
 
-    /** Returns the line in which a node states that a caller could not connect to its instance. */
+    /**
+     * Returns the line that a node adds to its diagnostic report if another node could not connect
+     * to the given instance.
+     */
     public static String unreachable(Instance instance) {
         return "unreachable for a caller: " + instance.key();
     }

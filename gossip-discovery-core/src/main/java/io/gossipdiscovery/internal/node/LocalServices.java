@@ -192,8 +192,9 @@ public final class LocalServices {
                     supervisor.command(
                             (swim, now) -> {
                                 isPublishing.set(false);
-                                // Read the links before the instances, so that a site is never
-                                // announced as LINKED without the instances imported from it.
+                                // Read the links before the instances. A link becomes LINKED only
+                                // after the other site's instances were added, so this order never
+                                // publishes LINKED without those instances.
                                 List<SiteLink> linksNow = links;
                                 swim.setInstances(now, instances(), held.announced(), linksNow);
                                 problems.forEach(

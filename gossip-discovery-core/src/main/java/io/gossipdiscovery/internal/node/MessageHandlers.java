@@ -30,13 +30,14 @@ import java.util.function.Function;
 /** Passes events, questions and answers from the event loop to the threads of the application. */
 final class MessageHandlers implements SwimListener {
     /**
-     * Maximum number of questions that wait for answers. At the limit, further ones are refused.
+     * Maximum number of {@code Messaging.ask} requests that may be waiting for answers. Further
+     * requests fail with an exception.
      */
     static final int MAX_OPEN_QUESTIONS = 64;
 
     /**
-     * Maximum number of questions that are open, or whose answers the application is still
-     * handling. At the limit, further ones are refused.
+     * Maximum number of {@code Messaging.ask} requests that are either waiting for answers or still
+     * running the application's callbacks. Further requests fail with an exception.
      */
     private static final int MAX_UNFINISHED_QUESTIONS = 2 * MAX_OPEN_QUESTIONS;
 
@@ -171,7 +172,10 @@ final class MessageHandlers implements SwimListener {
         }
     }
 
-    /** A question of this node that is waiting for answers. */
+    /**
+     * A request that this node has sent with {@code Messaging.ask}, and that is still waiting for
+     * answers.
+     */
     private static final class OpenQuestion {
         private final BiConsumer<NodeId, byte[]> onAnswer;
         private final Map<NodeId, byte[]> answers = new LinkedHashMap<>();

@@ -111,7 +111,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     private boolean hasLostEvents;
 
     /**
-     * The latest check of the advertised address that was triggered by a request from another node.
+     * The latest background task that {@link #askedForId} started to verify this node's advertised
+     * address. It is kept so that only one such task runs at a time.
      */
     private volatile Future<?> addressCheck = CompletableFuture.completedFuture(null);
 
@@ -187,9 +188,9 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     }
 
     /**
-     * Rechecks an automatically chosen advertised address as soon as another node makes contact.
-     * This cannot wait until that node has joined, because it cannot join while the advertised
-     * address is unreachable for it.
+     * Rechecks this node's automatically chosen advertised address when another node first makes
+     * contact. Waiting until the other node has joined would not work: if the address is wrong,
+     * that node cannot reach it and never joins.
      */
     @Override
     public void askedForId(Address from) {
@@ -208,8 +209,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         List<Address> others = new ArrayList<>(peerSearch.addresses());
         List<Address> peers = view.members().stream().skip(1).map(it -> it.id().address()).toList();
         if (peers.stream().anyMatch(others::contains)) {
-            // At least one seed is now a peer, so choose the address without regard to remote seeds
-            // that have not answered.
+            // A seed has answered, so the route to it is known to work. Do not let seeds on other
+            // machines that have not answered influence which address this node advertises.
             others.removeIf(it -> !peers.contains(it) && !OwnAddresses.has(it));
         }
         others.addAll(peers);
@@ -418,7 +419,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
 
     @Override
     public void leaveCompleted() {
-        // Flush in a later task, because a flush may call the protocol, which is running now.
+        // Send the queued packets from a separate task. This method is called by the protocol, and
+        // flush() may call back into the protocol, which is not reentrant.
         supervisor.command(
                 (swim, now) -> {
                     supervisor.engine().transport().flush();

@@ -33,7 +33,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Checks and limits the events and questions of the application, and passes them to the protocol.
+ * Implements {@link Messaging}. It validates the application's events and requests, applies size
+ * and rate limits, and passes them to the protocol.
  */
 final class NodeMessaging implements Messaging {
     /**
@@ -43,15 +44,15 @@ final class NodeMessaging implements Messaging {
     static final long BYTES_PER_SECOND = 8L << 20;
 
     /**
-     * The rate limit for events assumes at least this many receivers, so that a node in a tiny
-     * cluster cannot publish too fast.
+     * The rate limit charges each event once per peer, but for at least this many peers. Otherwise,
+     * a node with few or no peers could publish almost without limit.
      */
     private static final int MIN_MEMBERS = 8;
 
     /** Per-event overhead that the rate limit adds to the payload size. */
     private static final int EVENT_BYTES = 100;
 
-    /** Maximum time that closing an {@link SubscriberQueue} waits for the event loop. */
+    /** Maximum time that closing a {@link SubscriberQueue} waits for the event loop. */
     private static final long UNREGISTER_SECONDS = 1;
 
     private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
@@ -212,7 +213,10 @@ final class NodeMessaging implements Messaging {
         return queuedBytes.get() + backlogBytes;
     }
 
-    /** Removes a queue, after it has got the events that this node has published so far. */
+    /**
+     * Stops delivering events to a queue. It first waits briefly for the event loop, so that the
+     * queue still receives the events that this node has already published.
+     */
     private void unregister(SubscriberQueue queue) {
         CountDownLatch passed = new CountDownLatch(1);
         try {

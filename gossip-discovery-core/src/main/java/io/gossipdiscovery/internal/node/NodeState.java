@@ -124,8 +124,9 @@ public final class NodeState implements SwimListener {
 
     /** Copies the protocol's member list, if changed, and notifies watchers. Event loop only. */
     void publish(Swim swim) {
-        // Clear hasView before publishing the members, so that the application never sees the first
-        // peer together with an outdated value of true.
+        // hasView tells the application that the member list is complete. It can revert to false
+        // when a lone node meets its first peer. Apply that change before publishing the members,
+        // so that a partial list never looks complete.
         hasView = hasView && swim.hasView();
         if (isChanged && !isRejoining) {
             copyMembers(swim);

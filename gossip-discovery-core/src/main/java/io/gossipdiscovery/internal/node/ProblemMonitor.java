@@ -54,7 +54,10 @@ final class ProblemMonitor {
         missingIn(before, problems).forEach(it -> log.warn("Problem: {}", it.text()));
     }
 
-    /** Returns the problems that are not in {@code other}. Differences in wording are ignored. */
+    /**
+     * Returns the problems in {@code all} that are not in {@code other}. Two problems that differ
+     * only in their wording count as the same.
+     */
     private static List<Problem> missingIn(List<Problem> other, List<Problem> all) {
         Set<String> known = other.stream().map(ProblemMonitor::key).collect(Collectors.toSet());
         return all.stream().filter(it -> !known.contains(key(it))).toList();

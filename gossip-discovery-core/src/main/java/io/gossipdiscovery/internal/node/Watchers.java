@@ -93,7 +93,10 @@ final class Watchers {
         /** Whether an invocation of the watcher is queued or running. */
         private boolean isBusy;
 
-        /** Whether a change has occurred since the latest callback began. */
+        /**
+         * Whether the watched state has changed since the watcher's latest invocation began, so
+         * that the watcher must run again.
+         */
         private boolean isOutdated;
 
         /**

@@ -108,9 +108,9 @@ final class PacketHandler {
         }
         Address source = packet.sender().address();
         if (packet.message() instanceof Message.Replaced && members.get(source) == null) {
-            // A different process now uses the address of a former member, and may belong to
-            // another cluster. Ignore its reply, and stop pinging the address if the member is long
-            // gone.
+            // This node pinged a member that it had removed from its list, and a different process
+            // answered from that address. Drop the reply, because that process may belong to
+            // another cluster. If the member was removed long ago, also stop pinging its address.
             if (members.former().mayBeReused(source)) {
                 members.former().remove(source);
             }
@@ -251,8 +251,9 @@ final class PacketHandler {
     }
 
     /**
-     * Probes a member that asks for a sync reply by UDP but has never answered a probe. Its address
-     * could be forged, so it gets no large UDP reply until it has answered.
+     * Probes a member that requests a member list sync over UDP but has never answered a probe.
+     * Large UDP replies go only to members that have answered, because a spoofed request could
+     * otherwise flood a third party. The probe lets a real member qualify.
      */
     private void probeIfUnproven(Packet packet, Message.SyncRequest request) {
         TrackedMember asker = members.getLive(packet.sender());

@@ -61,10 +61,12 @@ public final class EventLoopThread implements Executor, AutoCloseable {
     }
 
     /**
-     * Creates a standalone event loop. The only way that works in both Netty 4.1 and 4.2 is to let
-     * a group create it. However, when its loop terminates, a group starts Netty's global executor
-     * thread, which keeps the JVM alive for a second. This method therefore keeps the real loop,
-     * and hands the group a dummy that never runs.
+     * Creates an event loop that no event loop group manages.
+     *
+     * <p>When a group's loops terminate, the group starts Netty's global executor thread, which
+     * delays the JVM's exit by a second. But using a group is the only way to create a loop that
+     * works in both Netty 4.1 and 4.2. So this method lets a group create the loop, takes the loop
+     * for itself, and gives the group a dummy that never runs.
      */
     @SuppressWarnings("deprecation")
     private static EventLoop newLoop(Executor thread, OpenSockets sockets) {
@@ -158,8 +160,9 @@ public final class EventLoopThread implements Executor, AutoCloseable {
     }
 
     /**
-     * Returns the error that has ended the thread, or the {@link OutOfMemoryError} that has
-     * interrupted a task at an unknown point. Null if there was neither.
+     * Returns the error that has made this event loop unusable, or null if there is none. Besides
+     * an error that ended the thread, this can be an {@link OutOfMemoryError} in a task, which may
+     * have left the protocol's state inconsistent.
      */
     public @Nullable Throwable fatalError() {
         return fatalError;

@@ -45,8 +45,8 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     void start() {
-        // Placed after the decoder, the timeout is reset only by complete packets, so a peer cannot
-        // extend it by trickling bytes.
+        // The timeout handler comes after the decoder, so only a complete packet resets it. A peer
+        // therefore cannot keep the connection open by trickling bytes.
         ReadTimeoutHandler timeout = new ReadTimeoutHandler(timeoutNanos, TimeUnit.NANOSECONDS);
         channel.pipeline().addLast(decoder, timeout, this);
         server.unauthenticated.add(this);

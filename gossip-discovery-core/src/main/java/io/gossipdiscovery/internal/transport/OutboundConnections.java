@@ -145,7 +145,8 @@ final class OutboundConnections {
             // node on this machine from listening on the same port.
             channel.config().setOption(ChannelOption.SO_REUSEADDR, true);
             InetSocketAddress target = new InetSocketAddress(to.inet(), to.port());
-            // Skip the bind for peers on this host: it is slow with thousands of open connections.
+            // Bind the socket to this node's IP address only if the peer has a different one. An
+            // explicit bind is slow when a machine has thousands of open connections.
             then(
                     to.inet().equals(ownIp)
                             ? channel.connect(target)
@@ -173,7 +174,10 @@ final class OutboundConnections {
             }
         }
 
-        /** Continues after a step has succeeded, unless the connection is closed by then. */
+        /**
+         * Runs {@code next} when an asynchronous channel operation succeeds, unless the connection
+         * has been closed by then. If either of them fails, the connection fails.
+         */
         private void then(ChannelFuture step, Consumer<Channel> next) {
             step.addListener(
                     done -> {

@@ -51,8 +51,10 @@ public final class ProtocolDriver implements TransportListener {
     private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /**
-     * After a process pause, all waiting packets count as read once this many event loop iterations
-     * in a row have delivered none. One is too few, as a TCP connection must be accepted first.
+     * After a process pause, the driver reads all queued packets before it runs timers. It assumes
+     * that none are left after this many consecutive event loop iterations without a packet. A
+     * single iteration is not enough, because it may only accept a TCP connection whose data is
+     * read later.
      */
     private static final int EMPTY_ITERATIONS = 3;
 

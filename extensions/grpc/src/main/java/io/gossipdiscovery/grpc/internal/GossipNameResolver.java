@@ -26,7 +26,10 @@ import java.util.concurrent.TimeUnit;
  * channel's synchronization context, which guards the fields.
  */
 final class GossipNameResolver extends NameResolver {
-    /** Time until a lookup that has failed in part or in whole is repeated. */
+    /**
+     * The delay before resolving the service again if some or all of its addresses could not be
+     * resolved.
+     */
     private static final long RETRY_SECONDS = 5;
 
     private static final Map<String, ?> PICK_FIRST =
@@ -139,8 +142,9 @@ final class GossipNameResolver extends NameResolver {
     }
 
     /**
-     * Starts watching the catalog. A new watcher is called immediately, so no change since the
-     * lookup is missed.
+     * Subscribes to changes of the node's service catalog. The node calls a new watcher
+     * immediately, so a change that happened between resolving the service and subscribing is not
+     * missed.
      */
     private void watch(GossipDiscovery node) {
         if (node != watched) {
@@ -167,9 +171,12 @@ final class GossipNameResolver extends NameResolver {
     }
 
     /**
-     * Makes the channel drop its connections without affecting running calls. A gRPC policy ignores
-     * errors and empty lists while it is connected, so it would keep calling the last instance.
-     * Switching to another policy and back gives the channel a fresh one.
+     * Makes the channel drop its connections without affecting running calls.
+     *
+     * <p>Reporting an error or an empty address list is not enough: a connected load balancing
+     * policy ignores both, and would keep calling an instance that is no longer listed. This method
+     * therefore switches to another policy and back, which makes gRPC create a new policy object
+     * without connections.
      */
     private void dropConnections(Listener2 listener) {
         ConfigOrError other = args.getServiceConfigParser().parseServiceConfig(PICK_FIRST);

@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.net.URI;
 
-/** Gives gRPC the scheme {@code gossip}. gRPC finds it with a service loader. It has no state. */
+/**
+ * Provides the name resolver for targets such as {@code gossip:///orders}. gRPC finds this
+ * stateless class through the service loader.
+ */
 public final class GossipNameResolverProvider extends NameResolverProvider {
     private static final String SCHEME = "gossip";
 
@@ -44,8 +47,9 @@ public final class GossipNameResolverProvider extends NameResolverProvider {
     }
 
     /**
-     * Returns the lowest priority, because gRPC uses the provider with the highest priority for all
-     * targets without a scheme.
+     * Returns the lowest priority, so that this provider does not become the default. gRPC passes
+     * targets without a scheme, such as {@code localhost:9090}, to the provider with the highest
+     * priority.
      */
     @Override
     protected int priority() {

@@ -139,7 +139,8 @@ final class GossipPolicy extends LoadBalancer {
                         .toList();
         unaryCalls.update(ready, needed, System.nanoTime());
         streams.update(ready, needed, System.nanoTime());
-        // Calls wait for a server that is connecting, rather than go to one with a lower priority.
+        // Find the highest-priority server whose connection has not failed. If no server of that
+        // priority is ready yet, calls wait instead of going to a lower priority.
         Candidate<Server> best =
                 candidates.stream()
                         .filter(it -> it.instance().state != ConnectivityState.TRANSIENT_FAILURE)
@@ -158,7 +159,10 @@ final class GossipPolicy extends LoadBalancer {
         }
     }
 
-    /** Like gRPC's own policies, this one keeps working servers if a lookup fails. */
+    /**
+     * Handles a failed name resolution. As with gRPC's own policies, the channel keeps using the
+     * servers that still work.
+     */
     @Override
     public void handleNameResolutionError(Status error) {
         if (servers.values().stream().noneMatch(it -> it.state == ConnectivityState.READY)) {
@@ -175,7 +179,10 @@ final class GossipPolicy extends LoadBalancer {
         all.forEach(it -> it.policy.shutdown());
     }
 
-    /** One server, and the state that its own policy has last reported. */
+    /**
+     * One gRPC server, with the connectivity state last reported by the child policy that manages
+     * the connection to it.
+     */
     final class Server extends ForwardingLoadBalancerHelper {
         private final EquivalentAddressGroup group;
         private final Target target;

@@ -78,8 +78,8 @@ final class GossipSubchannelPicker extends SubchannelPicker {
 
         @Override
         public void streamClosed(Status status) {
-            // Treat a cancellation after the deadline as a timeout. That is how a channel with
-            // retries enabled reports an expired deadline.
+            // A channel with retries enabled reports an expired deadline as CANCELLED. Treat that
+            // status as a timeout if the deadline has passed.
             boolean isLate =
                     status.getCode() == Status.Code.CANCELLED
                             && (hasPassed(deadline) || hasPassed(context.getDeadline()));
@@ -89,8 +89,9 @@ final class GossipSubchannelPicker extends SubchannelPicker {
     }
 
     /**
-     * Reports the outcome of a streaming call. A stream may last for hours, so it is not counted as
-     * running. It is not reported if the client or a deadline has ended it.
+     * Reports the outcome of a streaming call to the load balancer. Because a stream may last for
+     * hours, it is recorded only when it closes, as a call of zero duration. Streams that the
+     * client cancelled or that reached their deadline are not recorded.
      */
     private final class StreamTracer extends ClientStreamTracer {
         private final Server server;

@@ -5,7 +5,7 @@ import io.gossipdiscovery.model.Instance;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Reads and writes where an instance serves gRPC. */
+/** Reads an instance's gRPC port from its registration, and adds such a port to a registration. */
 public final class GrpcPort {
     /** The metadata key that other gRPC libraries for Spring use with Eureka and Consul. */
     static final String KEY = "gRPC_port";

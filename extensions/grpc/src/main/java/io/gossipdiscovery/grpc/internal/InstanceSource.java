@@ -41,8 +41,8 @@ public final class InstanceSource {
             Router router) {
         this.catalog = catalog;
         this.node = node;
-        // Filter in the router, so that a healthy instance without gRPC is not preferred to a
-        // draining one that has it.
+        // Exclude instances without a gRPC port before the router ranks them. Otherwise, it could
+        // select a healthy HTTP-only instance and drop a draining instance that does serve gRPC.
         this.router = router.withInstancesWithoutPort().withFilter(it -> GrpcPort.of(it) > 0);
     }
 

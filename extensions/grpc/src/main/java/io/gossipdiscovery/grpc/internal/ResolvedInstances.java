@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
  *
  * @param groups the addresses of the preferred instances, for gRPC's standard policies
  * @param candidates the instances of all priorities, for {@link GossipPolicy}
- * @param needed the number of instances below which standby instances receive part of the calls
+ * @param needed the minimum number of instances that the service should have in the local cluster.
+ *     If it has fewer, some of the calls go to instances in linked clusters
  * @param problem why no instance was found, or an empty string
  * @param isComplete false if the lookup should be retried even without a catalog change, for
  *     example after a DNS failure

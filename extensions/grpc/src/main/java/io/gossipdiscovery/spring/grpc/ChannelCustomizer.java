@@ -32,8 +32,8 @@ final class ChannelCustomizer<T extends ManagedChannelBuilder<T>>
     @Override
     public void customize(String target, T builder) {
         source.addTo(builder);
-        // For a channel that is configured in the properties, Spring passes its name, so look up
-        // the real target.
+        // If the channel is configured in the application's properties, "target" is only the
+        // channel's name. The actual gRPC target is then found in those properties.
         String configured = environment.getProperty(CHANNELS + target + ".target");
         String channel = configured == null ? "default" : target;
         String policy = GossipPolicyProvider.policyFor(configured == null ? target : configured);

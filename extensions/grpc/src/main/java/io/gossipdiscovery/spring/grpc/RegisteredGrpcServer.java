@@ -43,8 +43,9 @@ final class RegisteredGrpcServer implements RegisteredServer, Ordered {
     }
 
     /**
-     * Returns whether the server uses TLS according to the settings, because gRPC does not expose
-     * it. Channels do not rely on this value.
+     * Returns whether Spring's properties enable TLS for the gRPC server. The properties are read
+     * because the server object does not expose this. The result is only informational, since a
+     * client's credentials decide whether it uses TLS.
      */
     private boolean hasTls() {
         Environment settings = context.getEnvironment();

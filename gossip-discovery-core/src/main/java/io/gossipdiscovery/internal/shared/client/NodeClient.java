@@ -56,7 +56,11 @@ public final class NodeClient {
 
     private static final int TIMEOUT_MILLIS = 2_000;
 
-    /** Maximum time for one packet of an answer, even if its bytes keep arriving. */
+    /**
+     * The total time allowed for reading one response packet. The socket's timeout applies only to
+     * each read, so without this limit a node that trickles bytes could block the client almost
+     * indefinitely.
+     */
     private static final long PACKET_TIMEOUT_NANOS = 5_000_000_000L;
 
     private final String cluster;
@@ -230,7 +234,8 @@ public final class NodeClient {
     /** Sends a request with one key after the other, until the node accepts one. */
     private Answer ask(Address node, Message request) throws IOException {
         for (EncryptionKey key : keys.keys()) {
-            // Anyone can forge a key rejection, so never fall back to plain text because of one.
+            // Send the request unencrypted only if "plain" is the first configured key. If it were
+            // a fallback, an attacker could force plain text by forging "wrong key" replies.
             if (key != EncryptionKey.PLAIN || key == keys.first()) {
                 try {
                     return ask(node, request, key);
@@ -247,8 +252,8 @@ public final class NodeClient {
         try (Socket socket = new Socket()) {
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.connect(new InetSocketAddress(node.inet(), node.port()), TIMEOUT_MILLIS);
-            // Use a random number as the generation in this client's node id. The answer must echo
-            // it, which prevents replay attacks.
+            // Put a random number into this client's node id. The answer must echo that number, so
+            // an attacker cannot replay an answer that was recorded earlier.
             long generation = random.nextLong(1, NodeId.MAX_GENERATION);
             Address here = Address.of(socket.getLocalAddress(), socket.getLocalPort());
             send(socket, new NodeId(here, generation), request, key);
@@ -368,7 +373,12 @@ public final class NodeClient {
                 false);
     }
 
-    /** The packets of an answer, and the address of this machine at which they arrived. */
+    /**
+     * A node's response to one request.
+     *
+     * @param here the local address of the socket that received the response
+     * @param parts the packets of the response, in order
+     */
     private record Answer(Address here, List<Packet> parts) {
         Packet last() {
             return parts.get(parts.size() - 1);

@@ -60,9 +60,9 @@ public record DisseminationConfig(
     }
 
     /**
-     * Sets how many copies of a rumor each node sends in addition to ⌈ln n⌉, in a cluster of n
-     * nodes. The value is doubled for rumors other than suspicions and refutations. 1 to 20.
-     * Default 3.
+     * Sets how often a node repeats each rumor. In a cluster of n nodes, it sends ⌈ln n⌉ + {@code
+     * extraCopies} copies of a suspicion or a refutation, and ⌈ln n⌉ + 2 × {@code extraCopies}
+     * copies of any other rumor. 1 to 20. Default 3.
      */
     public DisseminationConfig withExtraCopies(int extraCopies) {
         return new DisseminationConfig(

@@ -61,10 +61,11 @@ public record SyncConfig(
     }
 
     /**
-     * Sets how long dead members are remembered. Once a member is forgotten, this node keeps
-     * pinging its address in case the network was partitioned. For another period of this length it
-     * joins any node that answers there, and after that only the original process. 10 s to 7 days.
-     * Default 1 h.
+     * Sets how long a dead member stays in the member list. 10 s to 7 days. Default 1 h.
+     *
+     * <p>Afterwards, this node keeps pinging the member's address in case the network was
+     * partitioned. At first it joins any node that answers there. Once this time has passed again,
+     * it accepts only the original process, because the address may now belong to another cluster.
      */
     public SyncConfig withForgetAfter(Duration forgetAfter) {
         return new SyncConfig(quiet, interval, joinInterval, rejoinInterval, forgetAfter);

@@ -173,9 +173,9 @@ public final class ProblemTracker {
     }
 
     /**
-     * Returns whether calls to a service go only to instances that no responsive node confirms to
-     * be running. This is false for another site's service, such as {@code orders--west}, because
-     * the site's own problem report covers it.
+     * Returns whether all calls to a service go to instances that may have stopped, because they
+     * are suspect, dead or no longer announced by any node. Returns false for a service in another
+     * site, such as {@code orders--west}, because that case is reported as a problem of the site.
      */
     private boolean hasOnlyLastResorts(Catalog catalog, String service) {
         List<CatalogEntry> called = router.route(catalog, service).entries();

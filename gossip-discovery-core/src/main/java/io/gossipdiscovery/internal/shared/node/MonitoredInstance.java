@@ -40,8 +40,9 @@ public record MonitoredInstance(
      * no I/O.
      */
     public static List<MonitoredInstance> list(GossipDiscovery node, Instant now) {
-        // Read the history of stopped instances both before and after the members, so that a member
-        // that returns or crashes in between is not missed.
+        // A member that crashes or returns moves between the member list and the list of stopped
+        // instances. Read the latter both before and after the members, so that a concurrent move
+        // cannot hide an instance from both lists.
         List<EndedInstance> ended = new ArrayList<>(NodeAccess.inspect(node).endedInstances());
         List<Member> members = node.members();
         Catalog catalog = node.catalog();

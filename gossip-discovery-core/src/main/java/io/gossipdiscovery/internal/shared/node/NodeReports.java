@@ -39,12 +39,15 @@ public final class NodeReports {
         return SettingsReportFormat.compare(answers, missing);
     }
 
-    /** Returns the line in which a node states that a caller could not connect to its instance. */
+    /**
+     * Returns the line that appears in a node's diagnostic report if another node could not connect
+     * to the given instance.
+     */
     public static String unreachableLine(Instance instance) {
         return SettingsReportFormat.unreachable(instance);
     }
 
-    /** Returns whether a line of a member's history says that another process has replaced it. */
+    /** Returns whether a line of a member's history records that the member was restarted. */
     public static boolean isRestart(String historyLine) {
         return historyLine.endsWith(HistoryFormatter.RESTARTED);
     }

@@ -49,14 +49,15 @@ public final class PrometheusTargets {
         Set<String> urls = new HashSet<>();
         List<Map<String, Object>> groups = new ArrayList<>();
         for (MonitoredInstance it : all) {
-            // One target per process is enough, because its actuator also has the metrics of
-            // additional services such as a gRPC server.
+            // If one instance of a process has an actuator, skip its instances that have none, such
+            // as a gRPC server. The actuator already serves the metrics of the whole process.
             boolean hasMetrics =
                     it.hasActuator() || it.isCheckable() && !withActuator.contains(it.node());
             String address = address(it.instance());
             boolean isSwitchedOff = "-1".equals(it.instance().metadata().get(PORT));
-            // Deduplicate externally registered instances only within their own service. Otherwise,
-            // a client could suppress another service's target by registering the same address.
+            // Targets with the same URL are listed only once. For an instance registered from
+            // outside, such as by a Eureka client, compare only within its service. Otherwise, the
+            // client could hide another service's target by registering the same address.
             String owner = it.isHeld() ? it.instance().service() : "";
             if (hasMetrics
                     && !isSwitchedOff

@@ -54,8 +54,9 @@ final class EventReceiver {
     private final Map<NodeId, Long> waitingClaims = new LruMap<>(MAX_PUBLISHERS);
 
     /**
-     * For each publisher that has died or left, the highest final event number that was announced.
-     * The entry is removed if the publisher returns.
+     * Maps a publisher that has died or left to the number of its last event, which is the highest
+     * number that any member has reported. This prevents reporting the same loss twice. The entry
+     * is removed if the publisher returns.
      */
     private final Map<NodeId, Long> announcedEnds = new LruMap<>(MAX_PUBLISHERS);
 
@@ -95,16 +96,18 @@ final class EventReceiver {
         }
         if (events.mustConfirm()) {
             long next = feed == null ? 0 : feed.next;
-            // Round the uptime up, so that the publisher skips no event since this node started.
+            // The publisher uses this node's uptime to skip events from before this node started.
+            // Round up, so that it does not skip an event published just after the start.
             long ageMillis = uptimeMillis() + 1;
             sender.reply(packet, new Message.EventRequest(next, ageMillis));
         }
     }
 
     /**
-     * Handles events from a publisher that is not a live member. They are not delivered, because
-     * other members may already have been told which event was its last. If the sender has left,
-     * the events that it reports as dropped are still reported as lost.
+     * Handles events whose publisher is not a live member. These events are not delivered, because
+     * the surviving members may already have announced an earlier event as the publisher's last. If
+     * the publisher left gracefully and says that it discarded events which this node lacks, the
+     * application is told of that loss.
      */
     private void handleLateEvents(NodeId from, Message.Events events) {
         TrackedMember member = members.get(from.address());
@@ -121,7 +124,8 @@ final class EventReceiver {
     }
 
     /**
-     * Reports the events that the publisher no longer has as lost. Returns whether there are any.
+     * Skips the events that this node still lacks but the publisher has already discarded, and
+     * reports them as lost. Returns whether any were skipped.
      */
     private boolean skipDropped(Message.Events events, NodeId from, Feed feed) {
         if (feed.next >= events.oldest()) {
@@ -150,7 +154,8 @@ final class EventReceiver {
             return; // the publisher's last event predates this node's start
         }
         if (members.getLive(from) != null) {
-            // Keep the report until this node also sees the publisher die or leave.
+            // Another member says that the publisher is gone, but this node still lists it as live.
+            // Save the reported last event number until this node also sees it die or leave.
             waitingClaims.merge(from, ended.latest(), Math::max);
         } else {
             acceptEnd(from, ended.latest());

@@ -32,9 +32,9 @@ public final class Publisher {
     public static final int MAX_BACKLOG_BYTES = PublishedEventBuffer.MAX_BYTES * 3 / 4;
 
     /**
-     * After this many acknowledgement requests without progress (about 5 s), a member is left out
-     * of {@link #backlogBytes}. Otherwise, one frozen member could fill the backlog and block all
-     * publishing.
+     * A member counts as stalled once it has been asked this many times (about 5 s) without
+     * acknowledging another event. {@link #backlogBytes} ignores stalled members, because one
+     * frozen process could otherwise fill the backlog and block all publishing.
      */
     private static final int MAX_POLLS_IN_BACKLOG = 6;
 
@@ -71,7 +71,10 @@ public final class Publisher {
     private final TokenBucket byteLimit;
     private final Timer round = new Timer();
 
-    /** Number of the last event that the application has published, or 0. */
+    /**
+     * The sequence number of the last event that the application has published, or 0 if it has
+     * published none.
+     */
     private long lastPublished;
 
     /** Highest event number that any member has confirmed. */
@@ -100,8 +103,9 @@ public final class Publisher {
     }
 
     /**
-     * Makes all members report lost events to their applications, by publishing a dummy event and
-     * discarding it before it is sent.
+     * Makes all members tell their applications that events were lost. To do so, it publishes a
+     * dummy event and discards it unsent, which leaves a gap in the event numbers that every member
+     * detects.
      */
     public void announceLoss() {
         publish(new Message.Published("lost", new byte[0]));

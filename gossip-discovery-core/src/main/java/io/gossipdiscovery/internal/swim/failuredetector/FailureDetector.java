@@ -24,7 +24,10 @@ import io.gossipdiscovery.model.MemberStatus;
  * probe starts at once.
  */
 public final class FailureDetector {
-    /** Average number of nodes that probe a suspect to verify a reported connection refusal. */
+    /**
+     * When a node reports that a suspect refused a TCP connection, about this many randomly chosen
+     * nodes try to connect too, in order to confirm the crash.
+     */
     static final int VERIFIERS = 10;
 
     /**
@@ -40,8 +43,8 @@ public final class FailureDetector {
     private static final int PROVEN_PROBES = 3;
 
     /**
-     * If no node confirms or refutes a suspicion, the rumor may have been lost. It is then sent
-     * again to this many random members.
+     * If no node confirms or refutes a suspicion, the rumor about it may have been lost. The rumor
+     * is then sent again to this many random members.
      */
     private static final int REPEAT_RECEIVERS = 8;
 
@@ -173,7 +176,8 @@ public final class FailureDetector {
             return;
         }
         if (isolation.mayBeIsolated(suspicion.startNanos())) {
-            // Probably this node is cut off, not the suspect. Decide later.
+            // This node's own network may have failed, so the missing replies prove nothing about
+            // the suspect. Postpone the decision to declare it dead.
             decideIn(context.config().probe().interval().toNanos(), suspect, suspicion);
         } else if (suspect.contact().probeFailedNanos >= suspicion.startNanos()) {
             if (!isolation.hasAnswerSince(suspicion.startNanos())) {

@@ -48,8 +48,9 @@ final class IndirectProbes {
         }
         long sequence = context.random().nextLong();
         requests.put(sequence, new Request(packet.sender(), asked.sequence()));
-        // Send the nack at 80 % of the probe timeout, so that it arrives before the requester gives
-        // up. Keep the request for longer, so that a late ack is still forwarded.
+        // If the target has not replied after 80 % of the probe timeout, tell the requester so (a
+        // nack) while it is still waiting. Remember the request beyond that, so that a late reply
+        // from the target can still be forwarded.
         long timeoutNanos = context.config().probe().timeout().toNanos();
         context.timers().schedule(timeoutNanos * 4 / 5, () -> sendNack(sequence));
         context.timers().schedule(longestProbeNanos(), () -> requests.remove(sequence));

@@ -74,7 +74,8 @@ final class IsolationDetector {
 
     void probeFailed() {
         failedProbes++;
-        // Use ==, not >=: after a timeout, isolation must not restart until a probe succeeds.
+        // Enter isolation only at the moment when the count reaches the threshold. With >=, the
+        // next failed probe would restart an isolation that had just timed out.
         if (failedProbes == FAILED_PROBES
                 && members.clusterSize() >= MIN_CLUSTER_SIZE
                 && !isIsolated) {

@@ -31,8 +31,8 @@ final class Lifelines {
     static final long UPDATE_DELAY_NANOS = 250_000_000L;
 
     /**
-     * During a burst of joins, choosing which members to monitor is delayed further, by this time
-     * multiplied by the cluster size.
+     * While many members are joining, this node waits longer before it chooses which members to
+     * monitor by TCP. This is the additional wait per member of the cluster.
      */
     private static final long JOIN_BURST_DELAY_NANOS = 10_000_000L;
 

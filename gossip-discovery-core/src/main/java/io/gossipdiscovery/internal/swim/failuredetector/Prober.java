@@ -194,8 +194,9 @@ final class Prober {
         NodeId self = members.self().id();
         membership.merge(
                 new Rumor.Suspect(probe.target, probe.member.incarnation(), self, evidence), true);
-        // A target that seems FROZEN also suggests that this node may be cut off. If this node's
-        // inbound traffic is blocked, every peer accepts its connections but seems not to reply.
+        // Count the failure as a sign that this node is cut off, unless the target refused the
+        // connection. That includes a target that accepts connections but does not reply (FROZEN),
+        // because all peers look like that if this node's inbound traffic is blocked.
         boolean isUnanswered = evidence != FailureEvidence.CONNECTION_REFUSED;
         if (isUnanswered && mayBeOwnFault(probe)) {
             isolation.probeFailed();
@@ -234,7 +235,8 @@ final class Prober {
         probe.member.contact().refusedNanos = Timers.NEVER;
         probe.member.contact().probeFailedNanos = Timers.NEVER;
         if (probe.tcp == TcpAnswer.REFUSED) {
-            // The member is alive, so a firewall refused. Ignore refusals until TCP works again.
+            // The member replied although its TCP port refused the connection, so a firewall must
+            // be blocking that port. Stop treating its refusals as crashes until TCP works again.
             probe.member.contact().hasAcceptedTcp = false;
         }
         localHealth.improve();
@@ -294,8 +296,8 @@ final class Prober {
         }
         probe.tcp = TcpAnswer.REFUSED;
         probe.member.contact().refusedNanos = context.now();
-        // Wait for a UDP reply before assuming a crash. The time that the TCP refusal took
-        // estimates the round trip, so allow at least twice that.
+        // A firewall may have refused the connection, so ping by UDP before assuming a crash. The
+        // refusal took one round trip to arrive; wait at least twice as long for the reply.
         boolean wasTried = probe.tcpSentNanos != Timers.NEVER;
         long roundTripNanos = wasTried ? context.now() - probe.tcpSentNanos : 0;
         waitForUdpReply(

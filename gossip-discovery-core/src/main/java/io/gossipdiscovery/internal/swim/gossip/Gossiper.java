@@ -41,8 +41,8 @@ public final class Gossiper {
     private static final int LEAVE_PACKETS = 64;
 
     /**
-     * Number of bursts of packets in which a leaving node announces that it leaves. The bursts go
-     * through the list of receivers at least twice, in case a packet is lost.
+     * The number of batches in which a leaving node sends its leave message. It is chosen so that
+     * each receiver is sent the message at least twice, in case a packet is lost.
      */
     private static final int LEAVE_ROUNDS = 2 * MAX_DIRECT / LEAVE_PACKETS;
 

@@ -256,7 +256,8 @@ public final class PacketSender {
         List<byte[]> padding = Collections.nCopies(PADDING_BYTES / status.length, status);
         Address earlier = largeTcpRecipient;
         sendRumors(TransportKind.TCP, to, ping(to, sequence), padding, 1);
-        // Do not record this ping as a large packet, or each TCP check would trigger another one.
+        // Sending a large TCP packet marks its recipient for a test with this padded ping. Undo
+        // that for the ping itself, or each test would trigger another one.
         largeTcpRecipient = earlier;
     }
 

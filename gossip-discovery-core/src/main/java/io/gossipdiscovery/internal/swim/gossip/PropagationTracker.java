@@ -165,8 +165,8 @@ public final class PropagationTracker {
             return;
         }
         startRoundIn(ROUND_NANOS);
-        // Ask only for a metadata version that has been published. A newer one may still be delayed
-        // by the rate limit, so no member can have it yet.
+        // Choose the version of this node's metadata that members must confirm. Cap it at the last
+        // published version, because no member can have an update that the rate limit still delays.
         long version =
                 Math.min(
                         waits.stream().mapToLong(Wait::neededVersion).max().orElse(0),
@@ -182,8 +182,9 @@ public final class PropagationTracker {
 
     private void ask(TrackedMember member) {
         Holder holder = holder(member.id());
-        // If the metadata is too large for UDP, do not mention it in the first ping. Otherwise, all
-        // members would fetch it from this node at once, instead of from each other.
+        // Metadata that is too large for UDP is announced by its version number, and the receiver
+        // then fetches it from the sender. Leave that announcement out of the first ping, so that
+        // members can get the metadata from each other instead of all fetching it from this node.
         boolean isSmall = members.self().metadataBytes() <= sender.udpRoom();
         sender.pingWithoutProbe(member, holder.pings > 0 || isSmall);
         holder.pings++;

@@ -30,8 +30,8 @@ final class FlapDetector {
         if (rumor.status() == MemberStatus.LEFT) {
             clearFlapHistory(member);
         } else if (rumor.status() == MemberStatus.DEAD) {
-            // Do not let the flap count expire while the member is dead, because only uptime shows
-            // that it is stable.
+            // A member's count of failures normally expires after a stable period. Being dead is
+            // not being stable, so stop that timer.
             cancelFlapExpiry(member);
         } else if (isComeback(member, rumor)) {
             recordReturn(member);
@@ -70,8 +70,9 @@ final class FlapDetector {
         int returns = before == null ? 1 : before.returns() + 1;
         List<String> services = servicesOf(member);
         if (services.isEmpty() && before != null) {
-            // The member failed before it registered any service, so keep the services from its
-            // previous failure.
+            // The history remembers the member's services in order to notice when another
+            // application takes over the address. None are known for this run, so keep the earlier
+            // ones.
             services = before.services();
         }
         cancelFlapExpiry(member);

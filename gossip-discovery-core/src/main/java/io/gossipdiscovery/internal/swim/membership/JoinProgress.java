@@ -90,9 +90,9 @@ public final class JoinProgress {
     }
 
     /**
-     * Returns whether this node has received a peer's member list. In a constantly changing
-     * cluster, the member list hashes may not match for a long time, so after the first few seconds
-     * a completed sync is enough.
+     * Returns whether this node has received a peer's member list. Normally that requires the
+     * hashes of both lists to have matched. In a constantly changing cluster they may not match for
+     * a long time, so after {@link #MAX_JOIN_NANOS} any answered sync request counts too.
      */
     public boolean hasViewOfPeer() {
         return hasMatchedAPeer || hasSynced && context.now() >= MAX_JOIN_NANOS;

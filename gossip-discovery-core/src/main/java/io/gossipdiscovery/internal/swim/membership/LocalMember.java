@@ -65,8 +65,8 @@ public final class LocalMember {
     private final Timer pendingTimer = new Timer();
 
     /**
-     * A rumor that this node has failed, which will be refuted once the node has synchronized its
-     * member list, or null if there is none.
+     * The rumor of this node's failure that it has yet to refute, or null if there is none. After
+     * losing contact, the node delays the refutation until it has synchronized its member list.
      */
     private Rumor.@Nullable StatusRumor unrefuted;
 
@@ -158,9 +158,9 @@ public final class LocalMember {
         int allowedDebt = isUrgent ? URGENT_CHANGE_BURST - CHANGE_BURST : 0;
         long waitNanos = changeLimit.waitNanos(1 - allowedDebt);
         if (!hasSameRecords) {
-            // Cap the delay for changes to site links and to instances announced for other
-            // processes. Those processes are independent, so churn in some must not delay updates
-            // of the others.
+            // This change affects site links or instances announced for other processes, so shorten
+            // the wait that the rate limit imposes. All those processes share this node's limit,
+            // and one that changes constantly must not hold up the updates of the others.
             waitNanos = Math.min(waitNanos, Math.max(0, sentNanos + CHANGE_NANOS - context.now()));
         }
         pending = new NodeMetadata(1, metadata().labels(), instances, held, links, problems);
@@ -215,8 +215,9 @@ public final class LocalMember {
         if (mustRefute && waiting == null && !reachability.mayRefute()) {
             return;
         }
-        // If this node was declared dead, report lost application events even if the rumor is
-        // already refuted, because peers sent it no events while they considered it dead.
+        // Peers send no application events to a node that they consider dead. So tell the
+        // application that it may have missed events, even if this node has already refuted the
+        // rumor of its death.
         if (rumor instanceof Rumor.Dead
                 && (mustRefute ? waiting == null : rumor.incarnation() > deadIncarnation)) {
             members.rejoinHandler().ended();

@@ -23,8 +23,9 @@ public final class Membership {
     static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     /**
-     * Seconds to remember a forged death report whose {@link NodeId#generation} is so high that the
-     * real node cannot override it. The node counts as dead until the report is forgotten.
+     * How long to remember a death report that the affected node cannot refute, because its {@link
+     * NodeId#generation} is too close to the maximum to be overridden. Such a report must be
+     * forged. The time is short because the real node counts as dead until the report is forgotten.
      */
     private static final long IRREFUTABLE_SECONDS = 10;
 
@@ -286,8 +287,9 @@ public final class Membership {
                     }
                     member.status = rumor.status();
                     member.incarnation = rumor.incarnation();
-                    // Limit the age that the rumor states, so that a dead member stays in the list
-                    // long enough to reject older rumors.
+                    // A dead member is removed from the list once its death is forgetAfter old. Cap
+                    // the age that the rumor claims at half of that. If the member were removed at
+                    // once, an outdated ALIVE rumor could add it again.
                     startStatus(member, rumor, config.forgetAfter().toNanos() / 2);
                 });
     }
@@ -341,8 +343,9 @@ public final class Membership {
     }
 
     /**
-     * Returns whether to pass a rumor on. Excludes the placeholder that this node creates for an
-     * unknown sender, and forged rumors that the real member could never correct.
+     * Returns whether a status rumor should be passed on to other nodes. Two kinds are not: a rumor
+     * with incarnation 0, which is only a local placeholder for an unknown sender, and a forged
+     * rumor that the real member could never refute.
      */
     private static boolean isWorthGossiping(Rumor.StatusRumor rumor) {
         return rumor.incarnation() > 0 && !isIrrefutable(rumor);

@@ -24,8 +24,8 @@ final class MetadataLog {
     static final int MAX_STEPS = 64;
 
     /**
-     * Maximum total number of changed record keys in the log. Above it, the oldest changes are
-     * dropped.
+     * Maximum number of {@link RecordKey}s in all logged changes together. Each key names one
+     * changed instance, site link or problem. Above the limit, the oldest changes are dropped.
      */
     static final int MAX_KEYS = 1024;
 

@@ -17,7 +17,10 @@ public final class PeerObservations {
     /** Whether the member has answered a probe, which shows that its address is not spoofed. */
     public boolean hasAnswered;
 
-    /** Whether TCP to the member is known to work. Only then can a refusal indicate a crash. */
+    /**
+     * Whether TCP connections to the member are known to work. If not, a refused connection may be
+     * caused by a firewall, and is not treated as a sign of a crash.
+     */
     public boolean hasAcceptedTcp;
 
     /** When the member last answered a probe, or {@link Timers#NEVER}. */

@@ -33,9 +33,9 @@ public final class RejoinHandler {
     private static final long REPORT_INTERVAL_NANOS = 1_000_000_000L;
 
     /**
-     * After losing contact, this node synchronizes its member list before announcing that it is
-     * alive. It waits at most {@code suspicion.minimum} divided by this number, so that a lost sync
-     * reply cannot get it declared dead.
+     * Limits how long this node waits for a member list sync before it refutes a suspicion: the
+     * limit is {@code suspicion.minimum} divided by this number. Without a limit, a lost sync reply
+     * would keep the node silent until it is declared dead.
      */
     private static final int WAIT_DIVISOR = 4;
 
@@ -46,8 +46,9 @@ public final class RejoinHandler {
     private final Set<Address> silent = new LinkedHashSet<>();
 
     /**
-     * Whether this node removed an unresponsive member from its list while it was on the minority
-     * side of a partition.
+     * Whether an unresponsive member was removed from the list while this node was on the minority
+     * side of a partition. The shortened list may no longer show that this node is in the minority,
+     * so this flag is needed to recognize the end of the partition.
      */
     private boolean hasForgottenMajority;
 
@@ -96,8 +97,9 @@ public final class RejoinHandler {
             ended();
         }
         if (refutation != null) {
-            // Announce now that this node is alive, without waiting for the member list sync. A
-            // process that is starved of CPU could otherwise be declared dead first.
+            // The pause happened while this node was waiting for a member list sync before refuting
+            // a suspicion. Refute now, because a process that is starved of CPU may be declared
+            // dead before the sync completes.
             caughtUp();
         }
     }
@@ -116,8 +118,9 @@ public final class RejoinHandler {
     }
 
     /**
-     * Returns whether the caller must start a member list sync, because this node is waiting for
-     * one before it announces that it is alive. Returns true only once per wait.
+     * Returns whether the caller should start a member list sync now. That is the case if this node
+     * has postponed refuting a suspicion until its list is up to date, and this method has not yet
+     * returned true during that wait.
      */
     public boolean takeSyncRequest() {
         boolean isNew = refutation != null && !isSyncRequested;
@@ -172,8 +175,7 @@ public final class RejoinHandler {
      */
     private boolean isInMinority(TrackedMember changed) {
         if (silent.isEmpty() || 2 * silent.size() + 1 < members.clusterSize()) {
-            // Do this cheap test first, so that a healthy cluster never has to iterate over its
-            // members.
+            // Too few members are unresponsive to form a majority, so skip the exact count below.
             return false;
         }
         return silent.size()

@@ -44,7 +44,8 @@ public final class Suspicion {
      */
     Suspicion(SuspicionConfig config, int others, Rumor.Suspect report, long nowNanos) {
         this.config = config;
-        // In a small cluster not everybody can confirm, so half of the others are enough.
+        // Expect confirmations from at most half of the other members, because a small cluster may
+        // not have as many working members as the configuration asks for.
         this.expectedConfirmations = Math.min(config.confirmations(), others / 2);
         this.startNanos = nowNanos;
         this.minimumNanos = config.minimum().toNanos();
@@ -57,7 +58,8 @@ public final class Suspicion {
     }
 
     /**
-     * Number of nodes that suspect the member, up to the number needed to confirm the suspicion.
+     * Returns the number of nodes that have reported the member as suspect. Counting stops once
+     * there are enough reports to shorten the timeout to its minimum.
      */
     public int reporterCount() {
         return reporters.size();
@@ -112,8 +114,9 @@ public final class Suspicion {
 
     /**
      * Returns whether the suspect's process was probably paused: it accepted a TCP connection
-     * without replying, and did not refute the suspicion promptly. At least one other node must
-     * suspect it, because all members look paused to a node whose inbound traffic is blocked.
+     * without replying, and did not refute the suspicion promptly. Returns false if only this node
+     * suspects it, because every member looks paused to a node whose own inbound traffic is
+     * blocked.
      */
     boolean showsPause(NodeId self) {
         return isFrozen && isCredible && !reporters.equals(List.of(self));

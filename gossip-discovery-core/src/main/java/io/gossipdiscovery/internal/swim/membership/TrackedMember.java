@@ -150,9 +150,12 @@ public final class TrackedMember {
     }
 
     /**
-     * Returns whether the rumor is newer than the metadata that this node has. If the versions are
-     * equal but the contents differ, one copy is forged. The copy with the higher hash then wins,
-     * so that all nodes converge and the member can override a forgery that has won.
+     * Returns whether the rumor's metadata should replace the copy that this node has. Normally the
+     * newer version wins.
+     *
+     * <p>If the versions are equal but the contents differ, one copy is forged. The higher hash
+     * then wins, so that all nodes choose the same copy. If that is the forgery, it reaches the
+     * member itself, which overrides it with a new version.
      */
     boolean isReplacedBy(Rumor.Metadata rumor) {
         if (rumor.about().generation() != id.generation()) {
@@ -218,8 +221,8 @@ public final class TrackedMember {
     }
 
     /**
-     * Returns the version of this member's metadata on which a delta may be based, or 0 if this
-     * node needs the full metadata.
+     * Returns the version of this member's metadata that this node has, so that a peer can send
+     * only the changes since then. Returns 0 if this node must request the full metadata instead.
      */
     public long deltaBase() {
         return metadata == null || !metadata.speaksForOthers() || needsWholeMetadata

@@ -271,7 +271,8 @@ final class Codec {
     <T> List<T> list(List<T> value, T example, UnaryOperator<T> element) {
         List<T> copy = new ArrayList<>();
         long count = varint(value.size());
-        // A forged count is harmless, because reading fails at the end of the packet.
+        // The count needs no validation. If it is too high, reading fails as soon as it reaches the
+        // end of the packet.
         for (int i = 0; i < count; i++) {
             copy.add(element.apply(isReading ? example : value.get(i)));
         }

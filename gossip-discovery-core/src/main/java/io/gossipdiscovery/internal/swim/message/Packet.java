@@ -22,7 +22,10 @@ public record Packet(
      *     drop packets meant for its previous run; or {@link WireFormat#ANY_GENERATION}
      */
     public record Header(int version, WireVersions spoken, NodeId sender, long targetGeneration) {
-        /** The header on which to call {@link #readOrWrite} when reading. */
+        /**
+         * A dummy header for decoding. {@link #readOrWrite} is an instance method, so it needs an
+         * object even when it reads a new header.
+         */
         static final Header ANY = new Header(0, WireVersions.CURRENT, Codec.ANY_NODE, 0);
 
         public Header {

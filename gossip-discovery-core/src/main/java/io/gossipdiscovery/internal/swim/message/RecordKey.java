@@ -53,8 +53,8 @@ public record RecordKey(int kind, String service, String site, String id)
     RecordKey readOrWrite(Codec codec) {
         return new RecordKey(
                 codec.int8(kind),
-                // Allow more than the usual name length, because an invalid name can become longer
-                // when it is converted to lower case.
+                // The service name in a key is not validated, and converting non-ASCII letters to
+                // lower case can add bytes. So allow more than the usual length of a name.
                 codec.text(service, Limits.VALUE_BYTES),
                 codec.text(site, Limits.NAME_BYTES),
                 codec.text(id, Limits.NAME_BYTES));

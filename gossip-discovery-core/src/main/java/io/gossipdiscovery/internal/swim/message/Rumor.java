@@ -65,7 +65,7 @@ public sealed interface Rumor {
         }
     }
 
-    /** The member says that it is alive. */
+    /** A member's own announcement that it is alive. */
     record Alive(NodeId about, long incarnation) implements StatusRumor {
         @Override
         public MemberStatus status() {
@@ -134,7 +134,7 @@ public sealed interface Rumor {
         }
     }
 
-    /** The member says that it leaves. */
+    /** A member's own announcement that it is leaving the cluster gracefully. */
     record Left(NodeId about, long incarnation, long ageSeconds) implements StatusRumor {
         @Override
         public MemberStatus status() {

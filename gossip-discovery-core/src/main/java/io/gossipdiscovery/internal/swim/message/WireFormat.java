@@ -35,7 +35,10 @@ public final class WireFormat {
      */
     public static final long MAX_COUNTER = 1L << 62;
 
-    /** Base-2 logarithm of the minimum number of groups in which a sync compares the members. */
+    /**
+     * To compare their member lists, two nodes divide the members into 2^n buckets and exchange one
+     * hash per bucket. This is the minimum value of n.
+     */
     public static final int MIN_BUCKET_BITS = 6;
 
     public static final int MAX_BUCKET_BITS = 9;

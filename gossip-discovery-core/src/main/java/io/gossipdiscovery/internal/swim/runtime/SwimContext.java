@@ -34,7 +34,10 @@ public record SwimContext(
         listeners.notify(l -> l.packetRejected(from, reason));
     }
 
-    /** Returns 75 to 125 % of a time, so that nodes started together do not act together. */
+    /**
+     * Returns a random duration between 75 and 125 % of the given one, so that nodes that started
+     * together do not act at the same time.
+     */
     public long withJitter(long nanos) {
         return nanos * 3 / 4 + random.nextLong(nanos / 2);
     }

@@ -20,8 +20,9 @@ public final class Timers {
     public static final long NEVER = Long.MIN_VALUE / 2;
 
     /**
-     * When a timer fires late, the machine counts as overloaded for this multiple of the delay.
-     * During that time, gossip is postponed and probe timeouts are extended.
+     * A timer that fires late indicates an overloaded machine. The machine then counts as busy for
+     * the timer's lateness multiplied by this factor. While it is busy, gossip is postponed and
+     * probe timeouts are extended.
      */
     private static final int BUSY_FACTOR = 10;
 

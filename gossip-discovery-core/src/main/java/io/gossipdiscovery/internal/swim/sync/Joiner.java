@@ -30,8 +30,9 @@ public final class Joiner {
     static final int MAX_ADDRESSES_PER_ROUND = 16;
 
     /**
-     * The pause between pings to dead members is multiplied by 1 + cluster size / this number. That
-     * limits the traffic in a large cluster.
+     * Dead members are pinged periodically in case they return. To limit that traffic in a large
+     * cluster, the pause between pings grows by one rejoin interval each time the cluster grows by
+     * this many members.
      */
     private static final int MEMBERS_PER_INTERVAL = 32;
 
@@ -94,7 +95,8 @@ public final class Joiner {
     public void memberChanged(MemberChange change) {
         Member after = change.after();
         if (!round.isSet() && (after == null || !after.status().isLive())) {
-            // Skip the initial rounds, which ping many addresses at once.
+            // The first rounds after startup ping many addresses at once. Advance the counter past
+            // them, because one missing member does not need such a burst.
             rounds = Math.max(rounds, INITIAL_ROUNDS);
             startRoundIn(context.random().nextLong(pauseNanos()));
         }

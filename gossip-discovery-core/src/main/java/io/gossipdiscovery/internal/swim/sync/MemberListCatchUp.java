@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemberListCatchUp {
     /**
-     * How often a new node compares its member list with a seed's, per {@code sync.interval}. Large
-     * clusters compare less often, to limit the seed's load.
+     * The number of times per {@code sync.interval} that a newly joined node compares its member
+     * list with a seed's. In a large cluster it does so less often, to limit the seed's load.
      */
     private static final int ROUNDS_PER_INTERVAL = 8;
 
@@ -74,9 +74,10 @@ final class MemberListCatchUp {
     }
 
     /**
-     * Returns whether to sync with a peer that has sent the hash of its member list. True if this
-     * class asked for the hash and it differs from this node's. While many nodes start, a hash that
-     * is still changing is ignored a few times.
+     * Handles the hash of a peer's member list, and returns whether to sync with that peer now. A
+     * sync is needed if the hash answers this class's latest ping and differs from this node's
+     * hash. While many nodes are joining and the peer's hash keeps changing, the sync is postponed
+     * up to {@link #MAX_POSTPONEMENTS} times.
      */
     boolean hashReceived(NodeId node, long viewHash) {
         boolean areEqual = viewHash == members.viewHash();

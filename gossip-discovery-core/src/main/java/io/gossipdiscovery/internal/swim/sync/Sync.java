@@ -91,10 +91,10 @@ public final class Sync {
             return;
         }
         boolean isAlone = members.live().isEmpty();
-        // A Pull is a seed's answer to this node's first ping. Do not add the seed as a member
-        // until it has also answered the sync request, or all new nodes would probe a busy seed and
-        // declare it dead. If syncs have failed on every transport, add the seed anyway, so that
-        // probes can diagnose the failure.
+        // A seed answers a joining node's first ping with a Pull message. Do not add the seed to
+        // the member list until it has also answered the sync request. Otherwise, all joining nodes
+        // would start probing a seed that is already busy, and might declare it dead. Once syncing
+        // has failed on every transport, add the seed anyway, so that probes can show why.
         boolean waitsForReply =
                 isAlone
                         && packet.message() instanceof Message.Pull
@@ -111,8 +111,9 @@ public final class Sync {
     }
 
     /**
-     * Sends this node's changed metadata directly to its last sync partner, usually a seed. Does so
-     * only while nodes are joining, because new nodes get their member list from that seed.
+     * When this node's metadata changes, sends it directly to the last sync partner, which is
+     * usually a seed. New nodes copy the seed's member list, so they then get the change too. This
+     * happens only while many nodes are joining, or while this node has no peers yet.
      */
     public void memberChanged(MemberChange change) {
         boolean isOwnMetadata =
@@ -151,9 +152,9 @@ public final class Sync {
     }
 
     /**
-     * Synchronizes the member list with the peer that reported this node as suspect or dead. The
-     * peer is also pinged, because it does not answer a sync request if both lists are already
-     * equal, and its ack then shows that.
+     * Synchronizes the member list with the peer that reported this node as suspect or dead. If
+     * both lists are already equal, the peer does not answer the sync request. It is therefore
+     * pinged as well: the hash in its ack tells this node that there is nothing to wait for.
      */
     private void syncBeforeRefuting(NodeId node) {
         attempts = 0;
@@ -256,8 +257,8 @@ public final class Sync {
         if (exchange != null && !membership.localMember().isLeaving()) {
             if (exchange.isAnsweredBy(packet, reply)) {
                 join.syncAnswered();
-                // Call this before handleReply(). It releases any deferred announcement that this
-                // node is alive, which the answer to the peer then includes.
+                // This node may have been waiting for this reply before refuting a suspicion. Let
+                // it refute first, so that the answer sent below already says that it is alive.
                 members.rejoinHandler().viewConfirmed();
                 exchange.handleReply(packet, reply);
             }

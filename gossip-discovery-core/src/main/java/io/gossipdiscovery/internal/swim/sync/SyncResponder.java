@@ -138,8 +138,9 @@ final class SyncResponder {
                 parts.add(new Part(new BitSet(), new ArrayList<>()));
                 leftBytes = room;
             }
-            // Flag the bucket as whole only if all its members are included. The receiver sends
-            // back every member that it knows and that a whole bucket does not list.
+            // A bucket is a group of members. Mark it as complete only if the packet lists all its
+            // members. The receiver assumes that this node lacks any member missing from a complete
+            // bucket, and sends that member back.
             Part part = parts.get(parts.size() - 1);
             part.wholeBuckets.set(difference.bucket(), difference.isWholeBucket());
             part.rumors.addAll(rumors);
