@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *
  * <p>Nodes are numbered from 0. The node of the application under test can be part of the cluster,
  * but has no number. Thread-safe, but tests that change the same cluster must not run in parallel.
- * A number without a node causes an {@link IndexOutOfBoundsException}. Only this library implements
+ * An invalid node number causes an {@link IndexOutOfBoundsException}. Only this library implements
  * this interface.
  *
  * @since 0.1.0

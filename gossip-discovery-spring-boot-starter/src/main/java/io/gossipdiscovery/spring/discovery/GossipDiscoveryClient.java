@@ -31,7 +31,7 @@ import java.util.List;
  *
  * @since 0.1.0
  */
-// Not final, because an aspect of the application may need a subclass as its proxy.
+// Not final, so that Spring AOP can create a class-based proxy if an aspect matches this bean.
 public class GossipDiscoveryClient implements DiscoveryClient {
     private static final Logger log = LoggerFactory.getLogger(GossipDiscoveryClient.class);
 

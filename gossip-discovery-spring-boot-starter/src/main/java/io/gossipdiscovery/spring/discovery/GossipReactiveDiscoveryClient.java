@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  *
  * @since 0.1.0
  */
-// Not final, because an aspect of the application may need a subclass as its proxy.
+// Not final, so that Spring AOP can create a class-based proxy if an aspect matches this bean.
 public class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
     private final GossipDiscoveryClient client;
 
@@ -69,7 +69,8 @@ public class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
     private Mono<Long> whenReady(@Nullable String service) {
         return reactiveProbe()
                 .subscribeOn(Schedulers.boundedElastic())
-                // A stopped node keeps its catalog.
+                // The probe fails if the node has stopped. Ignore that error, because lookups can
+                // still use the node's last catalog.
                 .onErrorComplete(any -> client.isReady(service))
                 .thenMany(Flux.interval(InitialViewWaiter.POLL_INTERVAL))
                 .filter(any -> client.isReady(service))

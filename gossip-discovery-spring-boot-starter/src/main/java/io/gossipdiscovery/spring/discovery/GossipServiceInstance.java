@@ -50,9 +50,11 @@ public final class GossipServiceInstance implements ServiceInstance {
     }
 
     /**
-     * Wraps an instance that was looked up as {@code askedName}. For an instance of {@linkplain
-     * #SITE another site}, the site name is added to the service id if the lookup named the site,
-     * as in {@code orders--west}, and otherwise to the instance id.
+     * Wraps an instance that was looked up as {@code askedName}.
+     *
+     * <p>An instance of {@linkplain #SITE another site} is marked with that site's name. If the
+     * lookup named the site, as in {@code orders--west}, the service id has the site as a suffix.
+     * If the lookup was for plain {@code orders}, the instance id has the suffix instead.
      */
     @UnstableApi
     public static GossipServiceInstance of(String askedName, Instance instance) {
@@ -120,8 +122,9 @@ public final class GossipServiceInstance implements ServiceInstance {
      * Returns {@code https} if the instance has TLS, otherwise null. For the registered scheme, use
      * {@link #getUri}.
      *
-     * <p>Spring Cloud replaces the scheme of the caller's URL with this one, unless it is null. Any
-     * other value would let a member take TLS away from a call to {@code https://service}.
+     * <p>This method never returns {@code http}, because Spring Cloud replaces the scheme of the
+     * caller's URL with any non-null result. An instance could then downgrade a call to {@code
+     * https://service} to plain HTTP.
      */
     @Override
     public @Nullable String getScheme() {

@@ -121,9 +121,12 @@ public final class GossipRegistration implements Registration {
     }
 
     /**
-     * Returns the metadata as a map that the application may change at any time. Callers see each
-     * change. A change that is invalid or too large throws an {@link IllegalArgumentException}, and
-     * has no effect.
+     * Returns a live, modifiable view of the instance's metadata. While the instance is registered,
+     * changes to the map are published to the cluster automatically, so other applications see
+     * them.
+     *
+     * <p>If a change would make the metadata invalid or too large, the map throws an {@link
+     * IllegalArgumentException} and stays unchanged.
      */
     @Override
     public Map<String, String> getMetadata() {

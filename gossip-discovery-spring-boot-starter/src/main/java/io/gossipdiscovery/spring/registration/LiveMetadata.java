@@ -8,7 +8,10 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
 
-/** The metadata of a registration as a map that writes through. Iterators see a snapshot. */
+/**
+ * A map view of a registration's metadata. Changing the map changes the registration. Iterators
+ * work on a snapshot.
+ */
 final class LiveMetadata extends AbstractMap<String, String> {
     private final GossipRegistration registration;
 

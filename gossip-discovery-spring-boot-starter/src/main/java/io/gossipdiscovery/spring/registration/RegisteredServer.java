@@ -4,7 +4,7 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * Adds a server that is not the web server, such as a gRPC server, to the instance of this
- * application. With a bean of this type, the application registers itself also if it has no web
+ * application. With a bean of this type, the application registers itself even if it has no web
  * server. The instance then has port 0, until {@link #customize} sets one.
  *
  * <p>An auto-configuration that defines the bean must run before {@code

@@ -11,8 +11,8 @@ import java.util.List;
  * The instances of a service that may get calls, each with its priority. Immutable.
  *
  * @param all the instances of all priorities
- * @param needed the number of instances below which standby instances receive part of the calls; at
- *     least 1
+ * @param needed how many healthy instances the service needs, at least 1. With fewer, part of the
+ *     calls go to standby instances, such as those of another site
  * @since 0.1.0
  */
 @UnstableApi

@@ -27,12 +27,12 @@ public interface RegistryMerger {
     String ID_KEY = "gossip-id";
 
     /**
-     * Returns the source from which the load balancer of one service gets its instances. The source
-     * is asked for each call, and may block.
+     * Returns a supplier of one service's merged instances. The load balancer invokes it for every
+     * request, and it may block.
      *
      * @param primary the application's discovery client
-     * @param cacheTime how long the source may keep an answer of the other registry
-     * @return empty if that client merges nothing
+     * @param cacheTime how long the supplier may cache the other registry's instances
+     * @return empty if {@code primary} does not combine gossip with another registry
      */
     Optional<Supplier<Candidates>> source(
             DiscoveryClient primary, String service, Duration cacheTime);

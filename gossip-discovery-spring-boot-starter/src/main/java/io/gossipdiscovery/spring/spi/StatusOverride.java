@@ -4,9 +4,9 @@ import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.InstanceStatus;
 
 /**
- * Lets an operator override the status of all instances that this application has registered. The
- * bean exists if the application registers itself, and does nothing until it has. Thread-safe. Only
- * this library implements this interface.
+ * Lets an operator override the status of all instances that this application has registered. This
+ * bean exists only if automatic registration is enabled. Its methods have no effect before the
+ * application has registered. Thread-safe. Only this library implements this interface.
  *
  * @since 0.1.0
  */

@@ -49,9 +49,9 @@ public interface Bridge extends AutoCloseable {
     SortedMap<String, Long> counters();
 
     /**
-     * Closes the ports. Instances that clients have registered are not removed, so they stay in the
-     * cluster even after the node is closed, which the caller should do next. A second call does
-     * nothing.
+     * Closes the bridge's ports, but not its node, which the caller should close next. Instances
+     * that Eureka clients have registered stay in the cluster, even after the node is closed. A
+     * second call does nothing.
      */
     @Override
     void close();

@@ -44,7 +44,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Makes a node a link node, which exports services to other sites and imports theirs. Every node of
- * the cluster then has the state of the links in {@code catalog().sites()}.
+ * the cluster can then read the state of these links from {@code catalog().sites()}.
  *
  * <p>Thread-safe. All links run on one daemon thread. Other daemon threads read the key files and
  * look names up.
@@ -221,7 +221,8 @@ public final class LinkNode implements AutoCloseable {
             return;
         }
         Optional.ofNullable(watch).ifPresent(Subscription::close);
-        // Do not interrupt the reader, because that would be reported as an unreadable key file.
+        // Let the file reader finish instead of interrupting it. An interrupted read would be
+        // reported as an unreadable key file.
         fileReader.shutdown();
         loop.submit(() -> links.forEach(Link::stop))
                 .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);

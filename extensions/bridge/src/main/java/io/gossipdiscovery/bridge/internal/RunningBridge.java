@@ -88,7 +88,10 @@ public final class RunningBridge implements Bridge {
         return start(node, config, Map::of);
     }
 
-    /** Starts a bridge whose metrics include the counters of the links on the same node. */
+    /**
+     * Starts a bridge on a node that may also run links to other sites. The counters of those links
+     * are published with the bridge's own metrics.
+     */
     public static Bridge start(
             GossipDiscovery node, BridgeConfig config, Supplier<Map<String, Long>> linkCounters) {
         RunningBridge bridge = new RunningBridge(node, config, linkCounters);
@@ -187,8 +190,8 @@ public final class RunningBridge implements Bridge {
         subscriptions.forEach(Subscription::close);
         thread.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
                 .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
-        // Clear the problems only once, because the node may have a new bridge by the time of a
-        // second call.
+        // Withdraw the problems that this bridge has reported to the cluster, but only on the first
+        // close(). A later call could erase the reports of a new bridge on the same node.
         if (!isClosed.getAndSet(true)) {
             PROBLEMS.forEach(kind -> context.node().held().announce(kind, Optional.empty()));
         }

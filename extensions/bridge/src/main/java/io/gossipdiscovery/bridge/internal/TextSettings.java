@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The settings of a bridge as text: the options of an agent, or the properties of Spring. */
+/**
+ * Parses the settings of a bridge from strings, which come from command line options or from Spring
+ * properties.
+ */
 public final class TextSettings {
     /** The names of all settings. */
     public static final List<String> NAMES =

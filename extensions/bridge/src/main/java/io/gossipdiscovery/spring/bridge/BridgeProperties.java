@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
 
-/** Reads the settings under {@code gossip.discovery.bridge} as they are now. */
+/**
+ * Reads the current values of the {@code gossip.discovery.bridge} properties from the environment.
+ */
 final class BridgeProperties {
     static final String PREFIX = "gossip.discovery.bridge.";
 
@@ -43,9 +45,9 @@ final class BridgeProperties {
     }
 
     /**
-     * Returns a configured bridge property whose name is unknown, if there is one. As in Spring
-     * Boot, environment variables are ignored, because Kubernetes generates variables for each of
-     * its services.
+     * Returns a property under {@code gossip.discovery.bridge} that is set but not recognized, if
+     * there is one. Environment variables are not checked, because Kubernetes generates variables
+     * from service names, which could match the prefix by accident.
      */
     Optional<ConfigurationPropertyName> unknown() {
         return StreamSupport.stream(

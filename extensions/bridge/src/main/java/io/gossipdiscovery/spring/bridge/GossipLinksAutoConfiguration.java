@@ -13,7 +13,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
 /**
- * Runs links to other sites if they are set. A child context uses those of its parent.
+ * Starts the links to other sites if any are configured. A child application context uses the links
+ * of its parent.
  *
  * @since 0.1.0
  */

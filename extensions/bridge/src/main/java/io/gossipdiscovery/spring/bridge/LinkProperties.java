@@ -23,7 +23,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** Reads the settings under {@code gossip.discovery.sites} as they are now. */
+/**
+ * Reads the current values of the {@code gossip.discovery.sites} properties from the environment.
+ */
 final class LinkProperties {
     private static final String PREFIX = "gossip.discovery.sites.";
     private static final ConfigurationPropertyName ROOT =
@@ -68,9 +70,11 @@ final class LinkProperties {
     }
 
     /**
-     * Reads the links from the property sources in order of precedence, stopping after the first
-     * source that names a site. A profile thus replaces the whole list, as usual in Spring, while
-     * an environment variable can still override a single value.
+     * Returns the settings of each link, as a map from setting name to value.
+     *
+     * <p>The highest-priority property source that sets a {@code links[i].site} defines the list,
+     * and sources with lower priority are ignored. A profile thus replaces the whole list, as usual
+     * in Spring, while an environment variable can still override a single value.
      */
     private List<Map<String, String>> links() {
         List<ConfigurationPropertySource> sources = new ArrayList<>();
@@ -156,8 +160,8 @@ final class LinkProperties {
     }
 
     /**
-     * Returns the property name {@code links[i].setting}, with the index {@code i} taken from
-     * {@code name}.
+     * Returns the name of another property of the same link. For example, {@code links[2].url} and
+     * {@code site} give {@code links[2].site}.
      */
     private static ConfigurationPropertyName inLink(
             ConfigurationPropertyName name, String setting) {

@@ -53,7 +53,7 @@ public record ClusterView(Address node, List<Member> members) {
         return Router.create().route(catalog, service);
     }
 
-    /** Returns the entries of a route without those that do not reply. */
+    /** Returns the instances of a route that are alive, omitting suspect and dead instances. */
     public static List<CatalogEntry> replying(Route route) {
         return route.entries().stream().filter(it -> it.status() == MemberStatus.ALIVE).toList();
     }
@@ -65,8 +65,8 @@ public record ClusterView(Address node, List<Member> members) {
     }
 
     /**
-     * Returns whether no instance of the service works, not even one without a port. Failover does
-     * not count.
+     * Returns whether the service has no working instance. An instance without a port counts as
+     * working, but instances in other sites that only take failover calls do not.
      */
     public static boolean isDown(Catalog catalog, String service) {
         Router router = Router.create().withInstancesWithoutPort().withoutFailover();
@@ -170,8 +170,9 @@ public record ClusterView(Address node, List<Member> members) {
                                 .orElse("no calls leave this site"));
             }
             for (CatalogEntry entry : catalog.all(service)) {
-                // For a remote instance, ignore the link's state. A disconnected site then appears
-                // as one change, rather than as one for each of its instances.
+                // For an instance of another site, use the status that it has announced, even if
+                // that site is disconnected. A lost link then shows up as one change, rather than
+                // as one change per instance.
                 String status =
                         entry.site().isEmpty() ? status(entry) : text(entry.instance().status());
                 String version = entry.instance().version();

@@ -80,8 +80,9 @@ public record RecentlyEndedInstances(List<EndedInstance> instances) {
     }
 
     /**
-     * Chooses between two reports about an instance. It prefers the later process, then the report
-     * with a known cause, then the one from the older node.
+     * Chooses between two nodes' reports about a stopped instance. If they concern different
+     * processes, the more recent report wins. Otherwise {@code first} wins, unless only {@code
+     * second} knows for certain why the instance stopped.
      */
     private static EndedInstance better(EndedInstance first, EndedInstance second) {
         if (!first.node().equals(second.node())) {
@@ -137,8 +138,9 @@ public record RecentlyEndedInstances(List<EndedInstance> instances) {
      * @param report the history, whose lines begin with a timestamp from the reporting node's clock
      */
     public static MemberDetails only(EndedInstance ended, MemberDetails report) {
-        // The nodes' clocks differ, so a restart in the history is matched to the start or the end
-        // of this process, whichever is closer in time.
+        // A "restart" line in the history marks either the start of this process or the start of
+        // its successor. The nodes' clocks differ, so exact times cannot tell which. Compare the
+        // line's time with the middle of the process's lifetime instead.
         Instant started = ended.node().started();
         Instant middle = started.plus(Duration.between(started, ended.at()).dividedBy(2));
         boolean isItsHistory = report.member().equals(ended.node());

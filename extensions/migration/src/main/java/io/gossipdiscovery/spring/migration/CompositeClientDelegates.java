@@ -7,22 +7,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The delegates of one of Spring Cloud's composite discovery clients, grouped by role.
+ * The discovery clients inside Spring Cloud's composite client, split by where their instances come
+ * from. The results of gossip and another registry are merged. Spring's simple clients, which read
+ * fixed addresses from properties, are asked before or after that merge.
  *
- * @param before the clients with statically configured instances that are ordered before all
- *     registries
- * @param others the clients of registries other than gossip. The first that returns instances is
- *     used
- * @param after the remaining clients with statically configured instances
+ * @param before the simple clients that are asked before any registry
+ * @param others the clients of other registries, such as Eureka. The first non-empty result is
+ *     merged with gossip's result
+ * @param after the simple clients that are asked only if no instance has been found
  * @param <C> the blocking or the reactive client type
  */
 record CompositeClientDelegates<C extends Ordered>(
         List<C> before, C gossip, List<C> others, List<C> after) {
     /**
-     * Sorts the clients of a composite.
+     * Splits the clients of a composite discovery client by their type.
      *
-     * @param all in the order in which Spring Cloud asks them
-     * @return empty unless there is gossip and another registry
+     * @param all the clients, in the order in which Spring Cloud asks them
+     * @return empty if there is nothing to merge, because the gossip client or another registry's
+     *     client is missing
      */
     static <C extends Ordered> Optional<CompositeClientDelegates<C>> of(
             List<C> all, Class<?> gossipType, Class<?> fixedType) {

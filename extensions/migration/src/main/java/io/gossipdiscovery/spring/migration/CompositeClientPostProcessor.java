@@ -17,7 +17,10 @@ final class CompositeClientPostProcessor implements BeanPostProcessor {
         this.merger = merger;
     }
 
-    /** Runs before an aspect of the application can hide the composite behind a proxy. */
+    /**
+     * Modifies a composite client before its initialization, because afterwards Spring AOP may have
+     * wrapped the bean in a proxy.
+     */
     @Override
     public Object postProcessBeforeInitialization(Object bean, String name) {
         if (bean.getClass() == CompositeDiscoveryClient.class) {

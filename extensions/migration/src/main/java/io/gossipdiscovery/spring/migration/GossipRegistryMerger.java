@@ -65,7 +65,7 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
     /**
      * Creates the merger of one application.
      *
-     * @param router has the application's instance filters
+     * @param router applies the application's instance filters
      */
     GossipRegistryMerger(GossipNode node, Router router) {
         this.node = node;

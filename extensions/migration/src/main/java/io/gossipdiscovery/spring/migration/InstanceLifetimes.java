@@ -15,8 +15,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Remembers when each instance with a {@link SharedInstanceId} appeared in gossip and when it
- * disappeared. This shows where another registry, which learns of both later, is out of date. One
- * thread writes, and any thread may read.
+ * disappeared. A registry such as Eureka learns of starts and stops later than gossip does, so
+ * these times show whether its list is merely lagging behind. One thread writes, and any thread may
+ * read.
  */
 final class InstanceLifetimes {
     /**
@@ -32,8 +33,8 @@ final class InstanceLifetimes {
     static final long ENDED_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     /**
-     * An instance that is seen as UP within this time after this node started is assumed to be
-     * older than the node.
+     * The time that this node needs after its start to learn of the existing instances. An instance
+     * that appears within this time does not count as newly started, unless its status is STARTING.
      */
     private static final long JOIN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -47,8 +48,11 @@ final class InstanceLifetimes {
     }
 
     /**
-     * What is known about one instance. {@code nanos} is the time at which it disappeared from
-     * gossip or, if it is still running, at which it appeared.
+     * When an instance was seen in gossip.
+     *
+     * @param hasEnded whether the instance has disappeared
+     * @param wasThereBefore whether it was already running when this node started
+     * @param nanos when it disappeared if {@code hasEnded} is true, and otherwise when it appeared
      */
     private record Seen(boolean hasEnded, boolean wasThereBefore, long nanos) {}
 
@@ -89,14 +93,18 @@ final class InstanceLifetimes {
                         seen -> seen.hasEnded && (isFull || nowNanos - seen.nanos >= ENDED_NANOS));
     }
 
-    /** For an instance that gossip does not list now, returns whether it did so lately. */
+    /**
+     * Returns whether an instance that is missing from gossip has disappeared only recently, so
+     * that the other registry may not have noticed yet.
+     */
     boolean wasListedLately(String service, String id, long nowNanos) {
         Seen seen = instances.get(new Key(service, id));
         return seen != null && (!seen.hasEnded || nowNanos - seen.nanos < ENDED_NANOS);
     }
 
     /**
-     * For an instance that gossip lists now, returns whether another registry may not know it yet.
+     * Returns whether an instance has appeared in gossip so recently that the other registry may
+     * not list it yet.
      */
     boolean isNew(String service, String id, long nowNanos) {
         Seen seen = instances.get(new Key(service, id));

@@ -130,7 +130,10 @@ final class InstanceListMerger {
         final List<ServiceInstance> merged = new ArrayList<>();
         final List<ServiceInstance> ended = new ArrayList<>();
 
-        /** The instances that are too new for the other registry's list. */
+        /**
+         * The instances that only gossip lists, because they started too recently for the other
+         * registry to know them.
+         */
         final List<ServiceInstance> standby = new ArrayList<>();
 
         /** The older instances that the other registry has never listed, perhaps on purpose. */
@@ -227,8 +230,9 @@ final class InstanceListMerger {
             if (all.isEmpty()) {
                 lastResort.forEach(it -> all.add(candidate(it, Priority.LAST_RESORT, inGossip)));
             }
-            // Add the remaining entries, which are instances of other sites and those that gossip
-            // is unsure about.
+            // Add gossip's remaining candidates, such as suspect instances and those of other
+            // sites. Skip a local instance that registers with the other registry but is not listed
+            // there.
             inGossip.forEach(
                     (entry, candidate) -> {
                         if (entry.site().isPresent()
@@ -255,8 +259,9 @@ final class InstanceListMerger {
         }
 
         /**
-         * Creates a candidate with the priority {@code best}, or with gossip's priority for the
-         * instance if that is lower.
+         * Wraps an instance as a load balancer candidate, and removes it from {@code inGossip}. The
+         * candidate gets the worse of two priorities: {@code best}, and the priority that gossip
+         * has assigned to it.
          */
         private Candidate<ServiceInstance> candidate(
                 ServiceInstance instance,
@@ -329,9 +334,10 @@ final class InstanceListMerger {
         }
 
         /**
-         * Returns whether an instance that gossip leaves out may still be called if the other
-         * registry lists it. That is the case if only its gossip connection has failed, or if its
-         * application runners have not finished.
+         * Returns whether the other registry may overrule gossip's decision not to call an
+         * instance. It may if gossip considers the node dead, because only the gossip traffic may
+         * have failed. It also may if the instance is still STARTING, which in gossip lasts until
+         * all application runners have finished.
          */
         private boolean isOnlyInDoubt(CatalogEntry entry, boolean isSameProcess) {
             Route.Reason reason = matcher.route.leftOut().get(entry);

@@ -23,7 +23,7 @@ final class InstanceMatcher {
 
     final Route route;
 
-    /** The entries of the route as Spring Cloud's type, in the same order. */
+    /** The instances of gossip's route, converted to {@link ServiceInstance} in the same order. */
     final List<ServiceInstance> instances;
 
     private final Map<String, CatalogEntry> byId = new HashMap<>();

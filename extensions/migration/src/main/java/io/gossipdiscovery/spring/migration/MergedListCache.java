@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Merges the answers of another registry with what gossip knows now, and can keep these answers for
- * a while. Does no I/O. Thread-safe.
+ * Caches the instances that another registry, such as Eureka, has returned, and merges them with
+ * gossip's current instances. Does no I/O. Thread-safe.
  */
 final class MergedListCache {
     /** The maximum delay before the other registry is queried again after a failure. */
@@ -57,14 +57,15 @@ final class MergedListCache {
     private final long keptNanos;
 
     /**
-     * The cached answers of the other registry by service. Only the load balancer caches them, and
-     * it has one cache per service.
+     * The cached responses of the other registry, keyed by service name. The map needs no size
+     * limit, because only load balancers cache responses, and each uses its own cache for a single
+     * service.
      */
     private final Map<String, Answer> kept = new ConcurrentHashMap<>();
 
     private final AtomicBoolean isFailing = new AtomicBoolean();
 
-    /** Returns fixed addresses from the settings as candidates. */
+    /** Wraps statically configured instances as load balancer candidates, all marked as healthy. */
     static Candidates fixed(List<ServiceInstance> instances) {
         return new Candidates(
                 instances.stream().map(it -> Candidate.of(it, Priority.HEALTHY)).toList(), 1);

@@ -15,8 +15,8 @@ import org.springframework.cloud.client.serviceregistry.endpoint.ServiceRegistry
 import java.util.Arrays;
 
 /**
- * Makes {@code /actuator/serviceregistry} change the status in gossip too, if Spring Cloud has
- * given that endpoint to another registry.
+ * Makes {@code /actuator/serviceregistry} change the status in gossip too. Spring Cloud connects
+ * that endpoint to only one registry, which during a migration may be the other registry.
  */
 abstract class ServiceRegistryEndpointExtension {
 
@@ -46,8 +46,9 @@ abstract class ServiceRegistryEndpointExtension {
     }
 
     /**
-     * Overrides the instance's status in gossip. UP cancels the override instead, so that readiness
-     * decides again, because Consul has no separate value for cancelling.
+     * Applies the requested status to the gossip registration. UP removes an earlier override, so
+     * that the status follows the application's readiness again. UP has this meaning because Consul
+     * has no value like Eureka's {@code CANCEL_OVERRIDE}.
      */
     private void setInGossip(String status) {
         Registration ofEndpoint = beans.getBeanProvider(Registration.class).getIfUnique();

@@ -115,8 +115,9 @@ final class AdminDiscoveryClient implements DiscoveryClient, AutoCloseable {
                 .forEach(ids::add);
         for (ServiceInstance it : services.getOrDefault(service, List.of())) {
             if (!addresses.contains(address(it))) {
-                // For an UP instance that is also in another registry, the application's discovery
-                // client decides whether it is listed.
+                // The application's discovery client has omitted this instance. If it is UP and
+                // also registers with another registry (so it has an id), respect that decision.
+                // Otherwise add it, unless it is already listed under another address.
                 String id = metadata(it, RegistryMerger.ID_KEY);
                 if (id == null || it instanceof NotUp && !ids.contains(id)) {
                     all.add(it);

@@ -49,8 +49,9 @@ final class BusEventCodec {
     private final ServiceMatcher self;
 
     /**
-     * The event types that this application rejects. They are determined at startup, so that an
-     * event that sets properties cannot enable further types.
+     * The event types that this application rejects, each with the property that would allow it.
+     * The properties are read only at startup, so that an event that changes properties cannot
+     * unlock further types.
      */
     private final Map<Class<?>, String> forbidden = new HashMap<>(SWITCHES);
 
@@ -80,7 +81,8 @@ final class BusEventCodec {
         try {
             return json.writeValueAsBytes(event);
         } catch (Exception e) {
-            // Jackson 2 throws a checked exception here.
+            // Exception is caught because this code is also compiled against Jackson 2, whose
+            // exceptions are checked.
             throw new IllegalArgumentException("Cannot write JSON: " + e.getMessage(), e);
         }
     }
@@ -102,7 +104,8 @@ final class BusEventCodec {
         for (Map.Entry<Class<?>, String> entry : forbidden.entrySet()) {
             if (entry.getKey().isInstance(event)) {
                 if (self.isFromSelf(event) || !self.isForSelf(event)) {
-                    // No warning is needed: this application would ignore the event anyway.
+                    // The event comes from this application or is addressed to another one. It
+                    // would be ignored anyway, so drop it without a warning.
                     return null;
                 }
                 return drop(

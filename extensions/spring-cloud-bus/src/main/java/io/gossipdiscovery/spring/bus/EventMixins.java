@@ -23,8 +23,9 @@ final class EventMixins {
     }
 
     /**
-     * Replaces the class name in an acknowledgement if it is not that of an event. Spring Cloud Bus
-     * would run the static initializer of any class that the sender names.
+     * Sanitizes the event class name in a received acknowledgement, replacing anything but a bus
+     * event with {@code UnknownRemoteApplicationEvent}. Spring Cloud Bus loads the named class, so
+     * a sender could otherwise run the static initializer of any class.
      */
     static final class EventClassName extends StdConverter<String, String> {
         @Override

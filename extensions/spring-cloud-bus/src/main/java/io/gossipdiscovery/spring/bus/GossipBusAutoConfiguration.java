@@ -21,7 +21,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
 /**
- * Connects Spring Cloud Bus with the node.
+ * Makes Spring Cloud Bus send its events through gossip instead of a message broker.
  *
  * @since 0.1.0
  */

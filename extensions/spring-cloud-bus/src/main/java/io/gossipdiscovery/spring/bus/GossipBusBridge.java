@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 /**
  * Sends the events of Spring Cloud Bus to all members, as JSON, and receives theirs.
  *
- * <p>It creates only types that Spring Cloud Bus knows: its own ones, and those that {@code
- * RemoteApplicationEventScan} finds.
+ * <p>Received events are deserialized only to types that Spring Cloud Bus knows, such as its
+ * built-in events and those that {@code RemoteApplicationEventScan} finds.
  */
 final class GossipBusBridge implements BusBridge {
     private static final Logger log = LoggerFactory.getLogger(GossipBusBridge.class);

@@ -50,7 +50,8 @@ record GossipTestContextCustomizer(ClusterSpec spec) implements ContextCustomize
     private static void add(
             BeanDefinitionRegistry registry, Class<?> type, RootBeanDefinition definition) {
         definition.setRole(BeanDefinition.ROLE_INFRASTRUCTURE);
-        // This customizer also runs with AOT processing, so Spring must not generate this bean.
+        // Exclude the bean from AOT code generation. This customizer also runs in AOT mode, and
+        // registers the bean itself.
         definition.setAttribute(BeanRegistrationAotProcessor.IGNORE_REGISTRATION_ATTRIBUTE, true);
         registry.registerBeanDefinition(type.getName(), definition);
     }

@@ -248,8 +248,8 @@ public final class MemoryCluster implements GossipTestCluster {
     }
 
     /**
-     * Returns the instances that a node lists. Each key is the address of the node that registered
-     * the instance, the key of the instance and, if that node is not alive, {@code (suspect)}.
+     * Returns the instances in a node's catalog. Each map key is a label made of the registering
+     * node and the instance key, followed by {@code (suspect)} if that node is not alive.
      */
     private static Map<String, Instance> seen(GossipDiscovery node) {
         Map<String, Instance> seen = new TreeMap<>();

@@ -21,8 +21,9 @@ import org.springframework.web.client.RestClient;
 import org.springframework.web.reactive.function.client.WebClient;
 
 /**
- * Checks the name of the service in the certificate of each load-balanced call. Stays on if gossip
- * is switched off, so that going back to another registry does not end the check.
+ * Makes load-balanced calls verify that the server's certificate contains the name of the called
+ * service. This also applies if gossip is disabled, so that returning to another registry does not
+ * turn verification off.
  *
  * @since 0.1.0
  */

@@ -25,7 +25,8 @@ final class MaskedInstance implements ServiceInstance {
         if (instance instanceof MaskedInstance masked) {
             return masked.real;
         }
-        // A gateway may wrap a MaskedInstance.
+        // A gateway may have wrapped the MaskedInstance in a class of its own, so also check
+        // whether the host name is masked.
         MaskedHost host = MaskedHost.parse(instance.getHost());
         return host == null
                 ? instance

@@ -106,8 +106,9 @@ final class ServiceCertificates implements CallSecurity, SmartInitializingSingle
     }
 
     /**
-     * Returns a function from a service to its own HTTP client. Services share no client, so they
-     * share no connection and no TLS session. After a reload of the bundle, each gets a new one.
+     * Returns a function that creates and caches a separate HTTP client for each service name. A
+     * connection or TLS session that was verified for one service is thus never reused for another.
+     * The clients are recreated after the SSL bundle is reloaded.
      */
     <T> Function<String, T> perService(Function<ServiceTls, T> newClient) {
         record Made<C>(SslBundle bundle, C client) {}

@@ -76,8 +76,8 @@ final class ServiceTls extends X509ExtendedTrustManager {
         authorities.checkServerTrusted(chain, authType);
         Collection<List<?>> names = chain[0].getSubjectAlternativeNames();
         if (names == null || names.stream().noneMatch(this::matches)) {
-            // Do not include the names from the server's certificate, because exception messages
-            // influence whether an instance is ejected.
+            // Keep the certificate's own names out of the message, because the server controls that
+            // text.
             throw new CertificateException(
                     "The server's certificate lacks the name " + accepted.get(0));
         }

@@ -24,8 +24,9 @@ import java.util.Objects;
 record UnmaskingExchange(ExchangeFunction next) implements ExchangeFunction {
 
     /**
-     * Returns advice that adds this step to the load balancer's filter. It also intercepts {@code
-     * andThen} and {@code apply}, whose results would otherwise bypass the proxy.
+     * Returns AOP advice that makes the load balancer's filter send its requests through an {@code
+     * UnmaskingExchange}. Besides {@code filter}, it intercepts {@code andThen} and {@code apply},
+     * whose results would otherwise call the original filter directly.
      */
     static MethodInterceptor adviceFor(Object balancer) {
         ExchangeFilterFunction filter =

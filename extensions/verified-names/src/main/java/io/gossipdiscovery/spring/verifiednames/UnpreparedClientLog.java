@@ -73,8 +73,9 @@ final class UnpreparedClientLog implements LoadBalancerLifecycle<Object, Object,
     }
 
     private static boolean isUnresolved(MaskedHost host, Throwable failure) {
-        // The JDK's client does not say which name it could not resolve. If the real host is an IP
-        // address, it must have been the masked name.
+        // The JDK's HTTP client does not say whether it failed to resolve the masked or the real
+        // host. Blame the masked host only if the real host is an IP address, which needs no
+        // resolving.
         if (NestedExceptionUtils.getMostSpecificCause(failure)
                 instanceof UnresolvedAddressException) {
             return host.host().matches(IP_ADDRESS);

@@ -47,8 +47,9 @@ record VerifyingRoutingFilter(Function<String, NettyRoutingFilter> byService)
         if (host == null) {
             return call.proceed();
         }
-        // Expose the real URL only while the filter reads it. If it stayed in the attributes, a
-        // retry would bypass the verification.
+        // Set the real URL only while the routing filter reads it, and then restore the masked URL.
+        // Only masked URLs are verified, so a retry with the real URL would skip the check of the
+        // service name.
         exchange.getAttributes().put(GATEWAY_REQUEST_URL_ATTR, host.unmask(url));
         try {
             return byService.apply(host.service()).filter(exchange, chain);

@@ -96,8 +96,9 @@ final class ClusterDescriber {
         this.registry = registry;
         this.routing = routing;
         members = running.members();
-        // Read the stopped instances after the members. The node records a stopped instance before
-        // it updates its members, so this order misses no service.
+        // Read the stopped instances after the members. An instance is recorded as stopped before
+        // it is removed from the members, so one that stops right now appears in at least one of
+        // the two lists.
         for (EndedInstance it : NodeAccess.inspect(running).endedInstances()) {
             ended.computeIfAbsent(it.instance().service(), name -> new ArrayList<>()).add(0, it);
         }
@@ -122,8 +123,8 @@ final class ClusterDescriber {
     }
 
     /**
-     * Returns whether calls to the service go to another registry, whose instances the load
-     * balancer prefers to those of another site.
+     * Returns whether the latest call to the service found its instance in another registry, such
+     * as Eureka, rather than in gossip.
      */
     private boolean isInOtherRegistry(String service) {
         Tries tried = tries.get(service);
@@ -145,7 +146,8 @@ final class ClusterDescriber {
                     answers.put(Key.of(entry), new Answer(reason, ejection));
                     CallStatistics seen = statistics.get(target);
                     if (seen != null && shown.add(target)) {
-                        // Report each address once; an ingress may repeat.
+                        // Statistics are kept per address, so report them only once. A route can
+                        // list the ingress of another site several times.
                         figures.put(Key.of(entry), new Figures(entry, seen));
                     }
                 };
@@ -182,7 +184,9 @@ final class ClusterDescriber {
         return hash;
     }
 
-    /** Describes the latest calls to each instance in this site that this application calls. */
+    /**
+     * Returns statistics about this application's recent calls to each instance in the local site.
+     */
     List<FiguresDescriptor> figures() {
         return figures.values().stream()
                 .filter(it -> it.entry().site().isEmpty())
@@ -195,8 +199,9 @@ final class ClusterDescriber {
     }
 
     /**
-     * Describes this application's failed connections to a member's first ejected instance, or
-     * returns null if none is ejected.
+     * Describes this application's failed attempts to connect to a member. It reports on the first
+     * of the member's instances that the load balancer has ejected, and returns null if there is
+     * none.
      */
     @Nullable CallDescriptor calls(Member member) {
         return member.instances().stream()
@@ -257,9 +262,9 @@ final class ClusterDescriber {
                             .toList()
                             .forEach(instances::add);
                 });
-        // Add empty entries for services that were called but have no instance, and for those that
-        // fail over. The catalog is checked again, because a name with a site suffix may have
-        // gained instances since the call.
+        // Also list two kinds of service without local instances: those that this application has
+        // tried to call, and those that fail over to another site. Skip a called name such as
+        // orders--west if the catalog has instances for it by now.
         Stream.concat(
                         tries.keySet().stream().filter(it -> catalog.all(it).isEmpty()),
                         catalog.services().stream()

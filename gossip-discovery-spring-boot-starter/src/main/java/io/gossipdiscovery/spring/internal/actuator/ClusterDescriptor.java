@@ -33,18 +33,18 @@ import java.util.stream.Stream;
  *
  * @param time the current time of this machine
  * @param version token that changes whenever members, services or events change
- * @param problems what is wrong now, the worst first. Each response has them
+ * @param problems the current problems, the most severe first. Always included
  * @param members all members, this node first; dead ones until the node forgets them
- * @param services instances by service name, also the dead ones. A service that existed in the last
- *     hour, or that this application has tried to call, may have none. Imports from other sites are
- *     not among them
+ * @param services the instances, including dead ones, keyed by service name. The list may be empty
+ *     for a service that existed in the last hour, or that this application has tried to call.
+ *     Instances of other sites are not included
  * @param absent the services without a running instance, and those whose calls go to another
  *     registry
  * @param sites the other sites; also null if this site has no link node
  * @param events what happened in the last hour, oldest first
  * @param counters totals since the node started, such as sent packets, by name
- * @param calls what this application has seen of the instances that it calls. The figures change
- *     with each call, so {@code version} does not cover them, and each response has them
+ * @param calls statistics about this application's calls to each instance. They change with every
+ *     call, so they are always included and do not affect {@code version}
  * @param settings versions and settings of all members, if the request asks for them
  */
 public record ClusterDescriptor(
@@ -120,14 +120,15 @@ public record ClusterDescriptor(
     /**
      * An instance of a service.
      *
-     * @param node gossip address of the node that registered or holds the instance
+     * @param node gossip address of the node that announces the instance
      * @param since when this node saw the instance enter its current state
      * @param callable whether this application's load balancer may choose the instance now
      * @param reason why routing leaves the instance out; null if it is callable, or dead and no
      *     longer in the catalog
      * @param override status that an operator set manually in this application's registry, or null
-     * @param ended how the instance ended, if its node is no longer among the members
-     * @param holder the node, if it holds the instance for a process that is no member
+     * @param ended when and why the instance stopped, if its node is no longer a member
+     * @param holder the bridge or agent that announces the instance, if the instance's process runs
+     *     no node itself
      */
     public record InstanceDescriptor(
             String id,
@@ -166,7 +167,8 @@ public record ClusterDescriptor(
         }
 
         /**
-         * Returns whether a later instance of the same service got its address or that of its node.
+         * Returns whether a dead instance has been restarted. That is assumed if a later instance
+         * of the service has the same host and port, or the same gossip address.
          */
         static boolean wasRestarted(
                 EndedInstance dead,

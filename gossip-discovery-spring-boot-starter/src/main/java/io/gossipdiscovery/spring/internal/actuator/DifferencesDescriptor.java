@@ -25,11 +25,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Response of {@code /actuator/gossip/{member}/differences}: how that member's view of the cluster
- * differs from this node's view.
+ * Response of {@code /actuator/gossip/{member}/differences}, which compares another node's member
+ * list with this node's list.
  *
- * @param time when its view was read
- * @param failure why its view could not be read, or null
+ * @param time when the other node's list was fetched
+ * @param failure why that list could not be fetched, or null
  * @param total number of differences
  * @param differences sorted by member name and truncated to {@code MAX_DIFFERENCES}
  */
@@ -61,8 +61,10 @@ public record DifferencesDescriptor(
     /**
      * A member that this node and the compared node see differently.
      *
-     * @param here this node's view, or null if it considers the member unknown, dead or left
-     * @param there the compared node's view, or null if it does not list the member as live
+     * @param here the member's state according to this node, or null if the member is unknown, dead
+     *     or has left
+     * @param there the member's state according to the compared node, or null if that node does not
+     *     list it as live
      * @param since when this node last saw the status of the member change
      */
     public record Difference(

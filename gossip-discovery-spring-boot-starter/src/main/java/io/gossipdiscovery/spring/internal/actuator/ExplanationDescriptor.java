@@ -28,7 +28,7 @@ import java.util.Optional;
  * @param lastReply when the member last replied to a probe from this node
  * @param confirmations number of peers that are known to agree with this node about the member
  * @param calls failed calls of this application to the member, or null if there were none
- * @param ended how the instance ended, if the request named one that no member has any longer
+ * @param ended when and why the instance stopped, if the request named a stopped instance
  * @param steps observations that led to the member's status, oldest first
  */
 public record ExplanationDescriptor(

@@ -133,7 +133,8 @@ public final class GossipEndpoint {
                 comparesSettings
                         ? NodeAccess.inspect(running).compareSettings(ANSWER_TIMEOUT).join()
                         : null;
-        // Read the version first, so that the reported data is never older than the version.
+        // Read the change counter before the data. In the opposite order, a client could get old
+        // data with a new version, and would then be told that nothing has changed.
         String changes =
                 Long.toString(running.self().generation(), Character.MAX_RADIX)
                         + "-"

@@ -66,8 +66,8 @@ public final class GossipHealthIndicator implements HealthIndicator {
                                                         : Status.UP));
         addSites(running.catalog(), health);
         join.reasonToWait().ifPresent(it -> health.withDetail("notReady", it));
-        // Problems never change the status, because a restart of this application would not fix
-        // them.
+        // Report cluster problems only as details. They must not turn the health status to DOWN,
+        // because restarting this application would not fix them.
         return health.withDetail(
                         "problems",
                         running.diagnostics().problems().stream().map(Problem::text).toList())

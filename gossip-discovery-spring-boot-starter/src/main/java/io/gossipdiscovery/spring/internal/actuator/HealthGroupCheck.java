@@ -30,9 +30,9 @@ public final class HealthGroupCheck extends StatusCheck {
     private static final String DEFAULT_GROUP = "readiness";
 
     /**
-     * The name of the health component for Spring Boot's readiness state. The check skips it,
-     * because that state changes only after callers know the instance, and the registration tracks
-     * it separately.
+     * The name of Spring Boot's readiness component, which is ignored when the health group is
+     * evaluated. The registration already follows readiness events. This component turns UP only
+     * after the instance has been announced as ready, so that announcement must not depend on it.
      */
     private static final String READINESS_STATE = "readinessState";
 
@@ -48,10 +48,10 @@ public final class HealthGroupCheck extends StatusCheck {
     private final boolean isExplicit;
 
     /**
-     * Creates a check that has not started yet.
+     * Creates the check, which does not run until it is started.
      *
-     * @param name the name of the group; null for the readiness group if there is one, and blank
-     *     for none
+     * @param name the actuator health group to watch. If null, the {@code readiness} group is
+     *     watched, provided that it exists. A blank name disables the check
      */
     public HealthGroupCheck(
             GossipAutoServiceRegistration registration,

@@ -27,8 +27,8 @@ public final class KeySanitizer implements SanitizingFunction {
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}");
 
     /**
-     * Matches the name of the key property. This hides a key that is overridden by another property
-     * source, and whose value is therefore not known here.
+     * Matches the name of the encryption key property. Matching by value is not enough, because the
+     * actuator also shows overridden values, which this class never reads.
      */
     private static final Pattern NAME =
             Pattern.compile("gossip[._]discovery[._]security[._]key", Pattern.CASE_INSENSITIVE);

@@ -58,8 +58,8 @@ public record SelfDescriptor(
         UNPROTECTED;
 
         static Encryption of(GossipDiscovery running) {
-            // An open bridge counts as unprotected, because a client can register there and
-            // receive calls without knowing the cluster's key.
+            // A bridge that requires no token makes the cluster unprotected, because anyone can
+            // register there and receive calls without knowing the cluster's key.
             if (running.members().stream()
                     .limit(1)
                     .flatMap(self -> self.problems().stream())

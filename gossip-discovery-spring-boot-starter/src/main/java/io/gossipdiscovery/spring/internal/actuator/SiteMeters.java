@@ -33,7 +33,7 @@ public final class SiteMeters {
     }
 
     /**
-     * Adds and removes gauges, so that they fit the present catalog.
+     * Adds and removes gauges to match the sites and services in the current catalog.
      *
      * @param called the services that this application has called
      */

@@ -138,8 +138,8 @@ public record SitesDescriptor(
             Route route = routes.apply(failsOver ? first.service() : name);
             Map<Reason, Long> leftOut = new TreeMap<>();
             Map<CatalogEntry, Reason> reasons = failsOver ? route.remoteLeftOut() : route.leftOut();
-            // A route without failover gives no reason for skipping remote instances, so report
-            // them as standby.
+            // While a service is not failing over, its route does not say why the instances of
+            // other sites get no calls. Report STANDBY as the reason.
             Reason otherwise = failsOver && route.failover().isEmpty() ? Reason.STANDBY : null;
             for (CatalogEntry entry : all) {
                 Optional.ofNullable(reasons.getOrDefault(entry, otherwise))
@@ -160,13 +160,13 @@ public record SitesDescriptor(
     }
 
     /**
-     * The calls to a service that leave this site.
+     * Describes how many of the calls to a service fail over to other sites.
      *
-     * @param text such as "2 of 6 here, 67 % of calls go to west"
+     * @param text a summary such as "2 of 6 here, 67 % of calls go to west"
      * @param here number of instances of this site that get calls
-     * @param shares the part of the calls that each other site gets, up to 1
-     * @param lastResort whether even these instances are only a last resort, for example in a
-     *     disconnected site
+     * @param shares the fraction of the calls, from 0 to 1, that each other site gets
+     * @param lastResort whether the instances that get the calls are only a last resort, for
+     *     example because their site is disconnected
      */
     public record FailoverDescriptor(
             String text, int here, int needed, Map<String, Double> shares, boolean lastResort) {

@@ -38,8 +38,9 @@ public final class ConfigServerLookup
         implements ConfigServerInstanceProvider.Function,
                 ApplicationListener<ContextRefreshedEvent> {
     /**
-     * The nodes of running applications. A refresh creates a new bootstrap context that has no
-     * other access to its application's node, and the seeds may be gone by then.
+     * The gossip nodes of the applications in this JVM. A configuration refresh looks up the Config
+     * Server from a new bootstrap context, which cannot see the application's beans. This static
+     * set lets it ask the running node instead of the seeds, which may be gone by then.
      */
     private static final Set<GossipNode> NODES =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));

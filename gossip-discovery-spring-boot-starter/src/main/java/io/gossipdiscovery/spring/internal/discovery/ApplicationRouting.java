@@ -27,7 +27,8 @@ public final class ApplicationRouting {
     /**
      * Creates the routing of an application that has not called any service yet.
      *
-     * @param client lists instances. It has the filters of the application
+     * @param client the discovery client that lists the instances and applies the application's
+     *     filters
      */
     public ApplicationRouting(GossipDiscoveryClient client) {
         this.client = client;

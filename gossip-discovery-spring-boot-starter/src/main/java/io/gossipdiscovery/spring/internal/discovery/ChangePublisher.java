@@ -35,7 +35,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * HeartbeatEvent}, which refreshes the routes of gateways.
  *
  * <p>The listeners of our own events run sequentially on a dedicated thread, so a slow one delays
- * later events. It does not delay the heartbeat, which has a watcher of its own.
+ * later events. The {@code HeartbeatEvent} is published separately, and is not delayed.
  */
 public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
     private static final Logger log = BackgroundLog.getLogger(ChangePublisher.class);
@@ -48,7 +48,7 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
     private final ExecutorService thread = DaemonThreads.named("gossip-events");
     private final AtomicLong heartbeats = new AtomicLong();
 
-    // members, sites and services are confined to the gossip-events thread.
+    // The fields members, sites and services are accessed only on the gossip-events thread.
     private Map<Address, Member> members = Map.of();
     private Map<String, List<ServiceInstance>> services = Map.of();
     private Map<String, Site> sites = Map.of();
@@ -56,7 +56,7 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
     /**
      * Creates the bean that publishes cluster changes as Spring events.
      *
-     * @param router has the filters of the application
+     * @param router applies the application's instance filters
      */
     public ChangePublisher(GossipNode node, ApplicationEventPublisher publisher, Router router) {
         this.node = node;

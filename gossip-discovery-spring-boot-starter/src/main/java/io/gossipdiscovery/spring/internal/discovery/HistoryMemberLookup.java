@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Determines the member to which a history entry about calls to an instance is attributed. */
+/**
+ * Finds the member to name when an event about an instance, such as its ejection by the load
+ * balancer, is written to the node's history.
+ */
 public final class HistoryMemberLookup {
     private HistoryMemberLookup() {}
 
@@ -22,9 +25,9 @@ public final class HistoryMemberLookup {
     }
 
     /**
-     * Returns the member to name in the event history. An instance that a node announces for
-     * another process gets a synthetic member, so that its failures are not attributed to that
-     * node.
+     * Returns the member to name in a history entry about an instance. If a node such as a bridge
+     * only announces the instance for another process, the result is a placeholder member with just
+     * that instance. The entry then does not read as a failure of the bridge.
      */
     public static Optional<Member> of(GossipDiscovery node, CatalogEntry entry) {
         if (entry.isHeld()) {

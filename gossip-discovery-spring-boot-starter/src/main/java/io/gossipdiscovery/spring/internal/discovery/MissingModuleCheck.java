@@ -69,7 +69,8 @@ public final class MissingModuleCheck implements SmartInitializingSingleton {
                 }
             }
         }
-        // Admin still works without the module, and no call goes wrong, so a warning is enough.
+        // Only warn instead of failing the startup. Spring Boot Admin still works without our
+        // module for it, and service calls are not affected.
         if (hasBean(ADMIN_LISTENER) && !hasBean(ADMIN_MODULE)) {
             log.warn(
                     "Spring Boot Admin will not notify you if an instance crashes or becomes unhealthy, because such an instance leaves its list at once. Add the dependency io.gossipdiscovery:gossip-discovery-spring-boot-admin.");

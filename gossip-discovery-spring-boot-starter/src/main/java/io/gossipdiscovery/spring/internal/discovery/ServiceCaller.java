@@ -46,8 +46,9 @@ public final class ServiceCaller {
     private final Caller<ServiceInstance> caller;
 
     /**
-     * The input from which the current candidates were built: a route, another client's list, or
-     * merged candidates. It is kept to detect changes.
+     * The object from which the load balancer's instances were last built: a {@link Route}, an
+     * {@link OtherList} or {@link Candidates}. Rebuilding is skipped while this input stays the
+     * same.
      */
     private volatile @Nullable Object source;
 
@@ -93,13 +94,19 @@ public final class ServiceCaller {
         return caller;
     }
 
-    /** Returns the address of an instance, even if an extension has wrapped it. */
+    /**
+     * Returns the real host and port of an instance, even if {@link CallSecurity} has wrapped the
+     * instance and replaced its host.
+     */
     public Target targetOf(ServiceInstance instance) {
         ServiceInstance listed = unwrap(instance);
         return new Target(Objects.requireNonNullElse(listed.getHost(), ""), listed.getPort());
     }
 
-    /** Returns the discovered instance behind one that an extension may have wrapped. */
+    /**
+     * Returns the original instance if {@link CallSecurity} has wrapped it, and otherwise the
+     * argument.
+     */
     public ServiceInstance unwrap(ServiceInstance instance) {
         return security == null ? instance : security.unwrap(instance);
     }

@@ -11,8 +11,8 @@ import java.util.TreeMap;
  */
 public final class SpringMetadata {
     /**
-     * With this entry on one instance, Spring Cloud Gateway fails to update the CORS rules of all
-     * routes.
+     * A metadata key that instances must not use. If a single instance has it, Spring Cloud Gateway
+     * fails to update the CORS rules of all routes.
      */
     private static final String CORS = "cors";
 

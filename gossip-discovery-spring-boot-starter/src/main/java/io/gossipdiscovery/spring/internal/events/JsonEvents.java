@@ -153,7 +153,8 @@ public final class JsonEvents implements GossipEvents {
         try {
             return json.get().writeValueAsBytes(value);
         } catch (Exception e) {
-            // Jackson 2 throws a checked exception here.
+            // Exception is caught because this code is also compiled against Jackson 2, whose
+            // exceptions are checked.
             throw new IllegalArgumentException("Cannot write JSON: " + e.getMessage(), e);
         }
     }

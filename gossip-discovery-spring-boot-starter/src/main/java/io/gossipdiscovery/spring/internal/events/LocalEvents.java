@@ -19,7 +19,9 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class LocalEvents implements GossipEvents {
 
-    /** Stands for this application in the replies. */
+    /**
+     * A placeholder node id for this application's own answers, because no real node is running.
+     */
     private static final NodeId SELF = NodeId.of(Address.of("127.0.0.1", 7946), Instant.EPOCH, 1);
 
     private final ApplicationEventPublisher listeners;

@@ -128,9 +128,9 @@ public final class CallLog {
     }
 
     /**
-     * Probes the node of an instance that could not be called, because that node may be dead.
-     * Unless the connection timed out, also tells the node by UDP, in case it is alive but has
-     * registered a wrong address.
+     * Records that the load balancer has ejected an instance, and probes the instance's node, which
+     * may be dead. The node may also be alive but have registered a wrong address, so it is told
+     * about the failure, unless the connection merely timed out.
      */
     private static void ejected(
             GossipDiscovery running, CatalogEntry entry, ConnectionFailure failure) {

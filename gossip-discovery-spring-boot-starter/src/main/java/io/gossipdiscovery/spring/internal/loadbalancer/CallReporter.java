@@ -87,8 +87,9 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
                         service.service(), loadBalancers, this, request, instance),
                 service.targetOf(instance));
         if (isWebSocket(request)) {
-            // A WebSocket ends only when the user disconnects, and a gateway does not report a
-            // failure to connect. Check the connection instead of tracking the call.
+            // Do not track a WebSocket as a call: it lasts until the user disconnects, and the
+            // gateway does not report whether it could connect. Open a test connection to the
+            // instance instead.
             caller.requestCheck(instance, now);
         } else {
             running.put(request, caller.start(instance, now));
@@ -124,8 +125,9 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
      */
     void answered(@Nullable Request<?> request, @Nullable Object response) {
         if (response instanceof ClientHttpResponse) {
-            // Count this as a timeout. Spring passes the raw response only if reading its status
-            // failed, which is where HttpURLConnection waits for the response to a POST.
+            // Spring passes a raw ClientHttpResponse only if reading its status code has failed.
+            // Count that as a timeout, because for a POST, HttpURLConnection waits for the server
+            // at the moment the status is read.
             end(request, Outcome.TIMEOUT);
         } else if (response instanceof ResponseData data && data.getHttpStatus() != null) {
             end(request, Outcome.ofHttpStatus(data.getHttpStatus().value()));
@@ -164,8 +166,8 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         }
         ServiceInstance called = call.instance();
         boolean isGateway = GatewayAttempts.urlOf(request) != null;
-        // Try both the wrapped and the real instance, because an extension may have changed the
-        // host, and the exception may name either.
+        // With verified service names, the called instance is a wrapper with a placeholder host.
+        // The exception may name that host or the real one, so try both.
         ConnectionFailure failure =
                 ClientExceptions.failureOf(exception, called, isGateway)
                         .or(
@@ -193,8 +195,9 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
      */
     void follow(long nowNanos) {
         for (Caller.Check due : caller.startChecks(nowNanos)) {
-            // Check only the TCP connection of an instance without TLS. It may be checked because
-            // another instance's handshake has failed.
+            // A failed TLS handshake with one instance can trigger checks of the others. If this
+            // instance does not use TLS, a handshake would always fail, so test only the TCP
+            // connection.
             boolean skipsHandshake =
                     due.seen() == ConnectionFailure.TLS
                             && service.isPlaintextAmongTls(due.target());
@@ -211,8 +214,8 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     }
 
     /**
-     * Returns whether the call itself used TLS. If it did not, a TLS failure must come from the
-     * target of a redirect.
+     * Returns whether the request to the instance used TLS. If it did not, a TLS error can only
+     * come from following a redirect, and is not the instance's fault.
      */
     private static boolean usesTls(ServiceInstance called, Request<Object> request) {
         RequestData data = GatewayAttempts.dataOf(request);

@@ -49,7 +49,10 @@ final class ClientExceptions {
     private static final Set<String> CLOSED_WITHOUT_RESPONSE =
             Set.of("NoHttpResponseException", "PrematureCloseException", "NativeIoException");
 
-    /** What Tomcat, Jetty, Spring MVC and Reactor Netty throw if their own client has hung up. */
+    /**
+     * The exceptions with which Tomcat, Jetty, Spring MVC and Reactor Netty report that the client
+     * of an incoming request has disconnected.
+     */
     private static final Set<String> HUNG_UP =
             Set.of(
                     "ClientAbortException",

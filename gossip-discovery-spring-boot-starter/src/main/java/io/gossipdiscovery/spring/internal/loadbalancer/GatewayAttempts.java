@@ -39,10 +39,10 @@ final class GatewayAttempts {
 
     private GatewayAttempts() {}
 
-    /** The latest attempt of a request, and where all its attempts have gone. */
+    /** The latest attempt to send a request, and the addresses of all instances tried so far. */
     private record History(Attempt latest, List<Target> targets) {}
 
-    /** One attempt of a gateway's request. */
+    /** One attempt of a gateway to forward a request to an instance. */
     record Attempt(
             String service,
             LoadBalancerClientFactory loadBalancers,
@@ -90,8 +90,8 @@ final class GatewayAttempts {
         try {
             data.getAttributes().put(ATTRIBUTE, new History(attempt, targets));
         } catch (UnsupportedOperationException e) {
-            // Ignore a WebClient request that has merely inherited the attributes of a gateway's
-            // request.
+            // Read-only attributes mean that this is a WebClient request, which has merely
+            // inherited them from a gateway request. There is nothing to record.
         }
     }
 

@@ -37,15 +37,16 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     private final CallReporter reporter;
 
     /**
-     * The application's chain of instance suppliers, without the outer ones for retries, caching
-     * and zone preference, which the {@link Caller} replaces.
+     * The application's chain of instance suppliers, which applies rules such as hints and sticky
+     * sessions. Spring's outer suppliers for retries, caching and zone preference are stripped off,
+     * because the {@link Caller} does their work.
      */
     private final ServiceInstanceListSupplier rules;
 
     /**
-     * A shortcut that refreshes the {@link Caller}'s instances without running the supplier chain.
-     * It is null until a lookup has shown that the chain filters nothing and uses no other
-     * registry.
+     * A fast path that refreshes the list of instances without running the application's supplier
+     * chain. It is set once a lookup has shown that the chain neither filters instances nor uses
+     * another registry, and is null otherwise.
      */
     private volatile @Nullable Mono<Void> updateWithoutRules;
 
@@ -134,8 +135,9 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     }
 
     /**
-     * Applies the application's suppliers to increasingly wide lists of instances, until they
-     * select one that can take the call.
+     * Filters the instances through the application's supplier chain. The chain first gets only the
+     * preferred instances. If too few pass, it gets all instances that accept connections, and if
+     * none pass at all, it gets every instance.
      */
     private Mono<List<ServiceInstance>> applyRules(Question question) {
         return applyRules(question, Offer.PREFERRED)
@@ -157,8 +159,9 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     }
 
     /**
-     * Runs the suppliers on the wider set of instances, {@code offer}, but only if it is larger
-     * than {@code previous}. Suppliers may be stateful, so they are not run twice on the same list.
+     * Runs the supplier chain again with the instances that {@code offer} selects, or completes
+     * empty if these are no more than {@code previous} selected. Suppliers may be stateful, so they
+     * must not run twice on the same list.
      */
     private Mono<List<ServiceInstance>> ifWider(Question question, Offer offer, Offer previous) {
         return lookup.offer(offer, question.staysInSite).size()
@@ -177,8 +180,8 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
                                 updateWithoutRules = query.quickUpdate;
                             }
                         })
-                // Remove remote instances again if the call must stay in this site, because a
-                // supplier may return a list that was built for another call.
+                // If the call must stay in this site, filter out remote instances from the result
+                // too. A supplier may return a list that it has cached from another call.
                 .map(left -> InstanceLookup.allowed(left, question.staysInSite));
     }
 }

@@ -44,14 +44,15 @@ public final class InstanceLookup {
     private final Duration cacheTime;
 
     /**
-     * The query that this thread is running. It cannot be passed as a parameter, because the call
-     * goes through Spring's suppliers and the discovery client API.
+     * The parameters of the instance lookup that this thread is running. They need a thread-local,
+     * because Spring's suppliers and the discovery client API cannot pass them along.
      */
     private final ThreadLocal<Query> current = new ThreadLocal<>();
 
     /**
-     * The running queries that ask for more than the preferred instances. They are consulted if a
-     * supplier switches threads and so loses {@link #current}.
+     * The lookups in progress that ask for fallback instances as well as the preferred ones. If a
+     * supplier switches threads, {@link #current} is not available, so this set decides which
+     * instances it gets.
      */
     private final Set<Query> widerQueries = ConcurrentHashMap.newKeySet();
 
@@ -64,8 +65,9 @@ public final class InstanceLookup {
         final boolean staysInSite;
 
         /**
-         * Refreshes the {@link ServiceCaller}'s instances in constant time when subscribed to. It
-         * is set only if gossip and fixed addresses are the only sources of instances.
+         * A fast way to refresh the service's instances, which the lookup hands back to the load
+         * balancer for later calls. It is null if instances can come from anywhere but gossip or
+         * static configuration.
          */
         volatile @Nullable Mono<Void> quickUpdate;
 
@@ -95,9 +97,10 @@ public final class InstanceLookup {
     }
 
     /**
-     * Runs a supplier for a query and returns the first list that it emits. If the supplier calls
-     * the discovery client on another thread, its query cannot be identified, so it gets the widest
-     * set of instances that any running query asks for.
+     * Subscribes to an instance supplier, and returns the first list that it emits. The query
+     * reaches the wrapped discovery client through a thread-local. If the supplier switches
+     * threads, that client falls back to the largest set of instances that any running query asks
+     * for.
      */
     Mono<List<ServiceInstance>> ask(Supplier<Flux<List<ServiceInstance>>> supplier, Query query) {
         return new Mono<>() {
@@ -110,8 +113,8 @@ public final class InstanceLookup {
                 try {
                     Flux.defer(supplier)
                             .next()
-                            // Close the query before the result is emitted, because the actual call
-                            // may follow immediately.
+                            // Clear the thread-local before emitting the result. The HTTP call may
+                            // follow on this thread, and its own lookups must not see this query.
                             .doOnEach(any -> close(query))
                             .doOnCancel(() -> widerQueries.remove(query))
                             .subscribe(subscriber);
@@ -152,8 +155,9 @@ public final class InstanceLookup {
     }
 
     private void use(List<ServiceInstance> found) {
-        // Check readiness first, so that the comparison never blocks. If the node is still joining,
-        // the instances came from another discovery client.
+        // Find out whether the instances came from gossip by comparing them with gossip's list.
+        // Skip the comparison while the node is joining: it would block, and the instances must
+        // have come from another discovery client.
         if (node.isCatalogReady(service.service())
                 && found.equals(gossip.getInstances(service.service()))) {
             service.useGossip(node.catalog());
@@ -264,8 +268,10 @@ public final class InstanceLookup {
     }
 
     /**
-     * Returns a faster update that reads the catalog directly if the client's answer can only come
-     * from gossip. A reactive client emits instances one by one, which is slow for large services.
+     * Returns a replacement for {@code update} that reads the catalog directly where it can. This
+     * bypasses the reactive client, which is slow for large services because it emits instances one
+     * by one. Returns null if the client may have sources other than gossip and static
+     * configuration.
      */
     private @Nullable Mono<Void> quickUpdate(ReactiveDiscoveryClient client, Mono<Void> update) {
         if (client.getClass() != ReactiveCompositeDiscoveryClient.class) {

@@ -81,9 +81,9 @@ public final class RetryingMvcGateway implements ProxyExchange {
             if (body.isFinished()) {
                 return false;
             }
-            // Some servers report an empty body only after a read. Fall back to the headers, unless
-            // a filter has replaced the body or the protocol is HTTP/2, which can send a body
-            // without announcing it.
+            // Some servers do not report an empty body as finished until it is read, so look at the
+            // headers. They cannot be trusted if a filter has replaced the body, or with HTTP/2,
+            // which needs no header for a body. Assume a body in those cases.
             ServletRequest original = request;
             while (original instanceof ServletRequestWrapper wrapper) {
                 original = wrapper.getRequest();

@@ -31,8 +31,8 @@ final class RunningCalls {
     }
 
     /**
-     * A weak map key that compares by identity, because distinct requests with the same content are
-     * equal.
+     * A weak map key that compares requests by identity. Using {@code equals} would confuse two
+     * concurrent requests that have the same content.
      */
     private static final class Key extends WeakReference<Object> {
         private final int hash;

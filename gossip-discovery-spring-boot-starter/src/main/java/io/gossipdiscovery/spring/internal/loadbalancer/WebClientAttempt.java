@@ -11,9 +11,12 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Links one {@code WebClient} attempt to the load balancer through Reactor's context. It tells the
- * balancer which instances to avoid, and tells the {@link CallReporter} about a cancellation, which
- * Spring does not report.
+ * The state of one attempt to send a {@code WebClient} request. It is stored in Reactor's context,
+ * where the load balancer can find it.
+ *
+ * <p>For a retry, it holds the addresses that have already failed, so that the load balancer avoids
+ * them. It also notifies the {@link CallReporter} if the request is cancelled, because Spring Cloud
+ * does not report cancellations.
  */
 final class WebClientAttempt {
     private final List<Target> tried;
@@ -24,7 +27,12 @@ final class WebClientAttempt {
         this.tried = tried;
     }
 
-    /** Returns an exchange that avoids the given instances, and reports if it is cancelled. */
+    /**
+     * Wraps an HTTP exchange so that it runs with a new {@code WebClientAttempt} in its Reactor
+     * context. If the exchange is cancelled, the call is reported as finished.
+     *
+     * @param tried the addresses of earlier attempts, which the load balancer should avoid
+     */
     static <T> Mono<T> of(List<Target> tried, Supplier<Mono<T>> exchange) {
         return Mono.deferContextual(
                 context -> {
@@ -48,8 +56,8 @@ final class WebClientAttempt {
     }
 
     /**
-     * Remembers the load balancer request and its reporter, so that a later cancellation can be
-     * reported.
+     * Called by the load balancer when it chooses an instance for this attempt. Stores the request
+     * and the reporter to notify if the attempt is cancelled.
      */
     void chooses(Request<?> request, CallReporter reporter) {
         this.request = request;

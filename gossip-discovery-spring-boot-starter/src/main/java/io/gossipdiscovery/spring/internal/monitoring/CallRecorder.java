@@ -13,7 +13,10 @@ import org.springframework.cloud.client.loadbalancer.Response;
 
 import java.time.Instant;
 
-/** Tells {@link MissingServiceTracker} about the calls of the load balancer of one service. */
+/**
+ * Reports to the {@link MissingServiceTracker} whether the load balancer found an instance for each
+ * call to one service.
+ */
 public final class CallRecorder implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
     private final String service;
     private final MissingServiceTracker called;

@@ -37,8 +37,8 @@ public final class MissingServiceTracker {
     }
 
     /**
-     * A series of attempts to call a service, from the time {@code first} to {@code last}, that all
-     * had the same lookup result.
+     * Consecutive calls to a service that had the same lookup result, for example that no instance
+     * was found. {@code first} and {@code last} are the times of the first and the latest call.
      */
     public record Tries(String service, Found found, Instant first, Instant last) {}
 

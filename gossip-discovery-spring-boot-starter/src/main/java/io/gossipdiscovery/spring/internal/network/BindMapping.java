@@ -207,7 +207,7 @@ public final class BindMapping {
             try {
                 literals.add(Address.parse(seed));
             } catch (IllegalArgumentException e) {
-                // the seed is a host name or a file, not an IP address
+                // Skip this seed, which is a host name or a file rather than an IP address.
             }
         }
         return literals;

@@ -30,7 +30,8 @@ public final class InitialViewWaiter {
     private static final Duration MIN_WAIT = Duration.ofSeconds(2);
 
     /**
-     * The minimum wait once a peer has answered, because its member list is then about to arrive.
+     * The minimum timeout for lookups at startup once a peer has answered. It is longer than {@link
+     * #MIN_WAIT}, because that peer's member list is about to arrive.
      */
     private static final long MIN_NANOS_WITH_PEER = TimeUnit.SECONDS.toNanos(5);
 
@@ -136,7 +137,8 @@ public final class InitialViewWaiter {
 
     private boolean isExpected() {
         boolean hasPeer = node.members().size() > 1;
-        // If a join timeout is set, keep waiting for a peer even if the node has no seeds yet.
+        // A node without seeds considers its member list complete at once. If a join timeout is
+        // set, wait for a peer anyway, because seeds may still appear.
         boolean isComplete = node.diagnostics().hasView() && (hasPeer || joinTimeout.isZero());
         long limitNanos = Math.max(limit(joinTimeout).toNanos(), hasPeer ? MIN_NANOS_WITH_PEER : 0);
         return node.isRunning() && !isComplete && elapsed().toNanos() < limitNanos;

@@ -12,7 +12,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Answers the questions of a {@link JoinGate} by asking the node, DNS and the seeds. */
+/**
+ * Supplies the facts from which {@link JoinGate} decides whether a starting application may become
+ * ready. They come from the node, from DNS and from probes of the seeds.
+ */
 record JoinGateInputs(GossipDiscovery node, List<String> readySeeds) implements JoinGate.Facts {
 
     /**
@@ -49,8 +52,9 @@ record JoinGateInputs(GossipDiscovery node, List<String> readySeeds) implements 
 
     @Override
     public boolean hasUnexplainedSeed() {
-        // Resolve the configured seeds again, because the node's cached results can be 30 s old.
-        // Cached results are used only for SeedSource beans, which come last in the list.
+        // Resolve the configured seeds again, because the node's cached addresses can be 30 s old.
+        // For SeedSource beans, which follow the configured seeds in the node's list, use the
+        // cached addresses.
         return Stream.concat(
                         SeedLists.lookUp(NodeAccess.inspect(node).config().seeds()).stream(),
                         NodeAccess.inspect(node).seeds().stream()

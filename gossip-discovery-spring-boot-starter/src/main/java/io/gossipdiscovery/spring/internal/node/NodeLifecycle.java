@@ -57,7 +57,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     }
 
     /**
-     * Creates a node that starts in another way, for example with more seeds.
+     * Creates a lifecycle that starts its node with a custom function, for example to add seeds.
      *
      * @param grace maximum time for the last events and the leave message at shutdown
      * @param starter starts a node with the settings that it gets, at each start of the context
@@ -68,7 +68,8 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     }
 
     /**
-     * Creates a node whose first lookups wait longer for other nodes.
+     * Creates a lifecycle with a custom start function, and a timeout for lookups that wait for the
+     * node to join.
      *
      * @param grace maximum time for the last events and the leave message at shutdown
      * @param joinTimeout how long after each start {@link #awaitCatalog} waits, if that is more

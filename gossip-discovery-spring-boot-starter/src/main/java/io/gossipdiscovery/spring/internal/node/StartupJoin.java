@@ -45,8 +45,8 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
     private static final Duration RECHECK = Duration.ofSeconds(1);
 
     /**
-     * The time after the node's start from which a delayed readiness is logged as a warning. A
-     * normal join has finished by then.
+     * How long after the node's start the application may wait for the cluster before a warning is
+     * logged. A normal join finishes within this time.
      */
     private static final Duration QUIET_TIME = Duration.ofSeconds(5);
 
@@ -137,7 +137,10 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
         }
     }
 
-    /** Returns a value that changes when the node gets further with its join. */
+    /**
+     * Returns a snapshot of the join's progress, such as the number of known members. It is only
+     * compared with an earlier snapshot to detect a change.
+     */
     private static List<?> progress(GossipDiscovery running) {
         return List.of(
                 running.members().size(),

@@ -59,7 +59,8 @@ public final class BlockingRunnerWarning
     private void warn(Thread main) {
         String runner = runnerIn(main.getStackTrace());
         if (runner.startsWith(StartupJoin.class.getName())) {
-            // StartupJoin logs its own reason for waiting, so postpone this warning.
+            // The runner that is blocking is our own StartupJoin, which logs why it waits. Check
+            // again later instead of warning.
             warnLater(main);
             return;
         }

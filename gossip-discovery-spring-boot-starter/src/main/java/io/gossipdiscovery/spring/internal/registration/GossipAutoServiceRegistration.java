@@ -228,7 +228,10 @@ public final class GossipAutoServiceRegistration
         }
     }
 
-    /** Removes this application's instances, and none of other contexts that share the node. */
+    /**
+     * Deregisters the instances of this application context. Other contexts that share the node
+     * keep their instances.
+     */
     synchronized void deregister() {
         registrations.forEach(registry::deregister);
     }

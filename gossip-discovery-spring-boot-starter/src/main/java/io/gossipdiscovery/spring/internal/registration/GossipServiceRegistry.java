@@ -33,7 +33,7 @@ import java.util.Set;
  * its readiness. At shutdown, an instance that is {@code UP} becomes {@code DRAINING}. Any other
  * status stays. Thread-safe.
  */
-// Not final, because an aspect of the application may need a subclass as its proxy.
+// Not final, so that Spring AOP can create a class-based proxy if an aspect matches this bean.
 public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration>, SmartLifecycle {
     /** Value for {@link #setStatus} that removes a status override. */
     public static final String CANCEL_OVERRIDE = "CANCEL_OVERRIDE";

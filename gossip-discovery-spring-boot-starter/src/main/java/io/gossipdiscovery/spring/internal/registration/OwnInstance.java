@@ -44,14 +44,14 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     private boolean isFromSettings;
 
     /**
-     * If the application defines its own registration bean, the instance that this bean had before
-     * the first start.
+     * The original instance of a registration bean that the application has defined itself. Each
+     * start builds on this original, rather than on the result of the previous start.
      */
     private @Nullable Instance given;
 
     /**
-     * The metadata that was last derived from the settings. Any difference in the registration was
-     * made by the application.
+     * The metadata as this class last built it. Comparing it with the registration's current
+     * metadata reveals the application's own changes, which must survive a refresh.
      */
     private Map<String, String> described = Map.of();
 
@@ -157,7 +157,10 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
         return described;
     }
 
-    /** Takes back an {@link #apply} whose result could not be registered. */
+    /**
+     * Restores the state from before {@link #apply}, if the updated instance could not be
+     * registered.
+     */
     synchronized void undo(
             GossipRegistration main, Instance before, Map<String, String> described) {
         main.update(before);

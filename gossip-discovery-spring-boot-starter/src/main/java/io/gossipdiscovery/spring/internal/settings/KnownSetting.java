@@ -28,8 +28,9 @@ record KnownSetting(String path, Shape shape) {
     }
 
     /**
-     * The settings of extensions, with {@code []} after a list. They are known even if the
-     * extension is missing, because applications often share their configuration.
+     * The names of the settings that optional modules read. A trailing {@code []} marks a list.
+     * These names are recognized even if the module is absent, because applications often share
+     * their configuration.
      */
     private static final String OF_EXTENSIONS =
             """
@@ -89,7 +90,10 @@ record KnownSetting(String path, Shape shape) {
         return path.matches("security\\..*|.*\\.(key-file|token-file|tls-\\w+)");
     }
 
-    /** Returns the full name. The index is used only if the setting is in a list of objects. */
+    /**
+     * Returns the full property name, with {@code index} in place of the {@code *} in a path such
+     * as {@code sites.links[*].url}.
+     */
     ConfigurationPropertyName name(String index) {
         return ConfigurationPropertyName.of(PREFIX + "." + path.replace("*", index));
     }

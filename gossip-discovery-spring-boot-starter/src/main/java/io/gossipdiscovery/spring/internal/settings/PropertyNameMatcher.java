@@ -129,9 +129,9 @@ final class PropertyNameMatcher {
     }
 
     /**
-     * Returns whether this unknown name was probably meant to be a security setting. The less its
-     * prefix resembles ours, the more closely the rest must match, because it may belong to the
-     * application or to another library.
+     * Returns whether this unknown property was probably meant to be a security setting. Under
+     * {@code gossip.discovery}, a word related to security can be enough. Elsewhere, a close match
+     * is required, because the property may belong to the application or to another library.
      */
     boolean meansSecurity(String value) {
         if (identity().endsWith("verifyname") && value.contains("{service}")) {
@@ -185,8 +185,9 @@ final class PropertyNameMatcher {
     }
 
     /**
-     * Returns an extra cost if only one of the two names has a list index. This distinguishes
-     * {@code service-name} from {@code services[0].name}.
+     * Returns a penalty for suggesting a setting that needs a list index if this name has none, or
+     * the reverse. It tells apart similar names such as {@code service-name} and {@code
+     * services[0].name}.
      */
     private int indexCost(KnownSetting setting) {
         boolean needsIndex = setting.path().contains("[");
@@ -205,8 +206,8 @@ final class PropertyNameMatcher {
         List<String> written = mentionsUs() ? rest : words;
         List<String> real = setting.words();
         int least = Integer.MAX_VALUE;
-        // A map setting can be followed by arbitrary keys, so try every word as the end of its
-        // name.
+        // The name of a map setting is followed by an arbitrary map key, which must not count as a
+        // typo. It is unknown where that key begins, so try every position.
         for (int end = setting.shape() == Shape.MAP ? 1 : written.size();
                 end <= written.size();
                 end++) {
@@ -225,7 +226,10 @@ final class PropertyNameMatcher {
         return least;
     }
 
-    /** Returns whether a name lacks only the end of its last word, as {@code bridge.token} does. */
+    /**
+     * Returns whether {@code text} is the setting's name with its last word cut short, such as
+     * {@code bridge.token} for {@code bridge.token-file}.
+     */
     private static boolean isAbbreviation(String text, String name, List<String> real) {
         int missing = name.length() - text.length();
         return missing > 0

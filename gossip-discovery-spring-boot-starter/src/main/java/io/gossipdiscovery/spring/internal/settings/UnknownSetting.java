@@ -25,8 +25,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A property that looks like one of our settings, but that nothing reads. It holds no value,
- * because that may be a secret.
+ * A property that looks like one of our settings, but that nothing reads. The property's value is
+ * not stored, because it may be a secret.
  *
  * @param name the name as it was written
  * @param source the name of its property source
@@ -37,7 +37,11 @@ import java.util.stream.Stream;
 record UnknownSetting(
         String name, String source, String nearest, boolean isSecurity, String identity) {
 
-    /** The variables that Kubernetes sets for each service, except for {@code NAME_PORT}. */
+    /**
+     * Matches the environment variables that Kubernetes generates for each service, such as {@code
+     * NAME_SERVICE_HOST}. {@code NAME_PORT} could also be a real setting, so it is recognized by
+     * its value instead.
+     */
     private static final Pattern SERVICE_VARIABLE =
             Pattern.compile(
                     "\\w+_(SERVICE_(HOST|PORT(_\\w+)?)|PORT_\\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)");
@@ -45,8 +49,8 @@ record UnknownSetting(
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:}$]+)");
 
     /**
-     * Matches a secret inside a property name, where it ends up if the separator before the value
-     * is mistyped.
+     * Matches a secret inside a property name. A value becomes part of the name if the user
+     * mistypes the separator between the two.
      */
     private static final Pattern SECRET_IN_NAME = Pattern.compile("(?<=[:= ]).+|[A-Za-z0-9+/]{43}");
 
@@ -127,8 +131,8 @@ record UnknownSetting(
             if (!(source instanceof EnumerablePropertySource<?> listed)) {
                 return Stream.empty();
             }
-            // The type name is fully qualified so that the Spring Boot 3 build can replace it in
-            // the source text.
+            // Do not import PropertySourceInfo. The Spring Boot 3 build replaces this fully
+            // qualified name in the source text with the type that Spring Boot 3 has instead.
             String given =
                     source instanceof org.springframework.boot.env.PropertySourceInfo info
                             ? info.getPrefix()
@@ -200,8 +204,9 @@ record UnknownSetting(
                                                         "["
                                                                 + indexes.get(indexes.size() - 1)
                                                                 + "]"));
-                // A map accepts any entry, except an encryption key. Wrong YAML indentation must
-                // not publish the key as metadata.
+                // Any name below a map setting is valid, unless the entry looks like the encryption
+                // key. Wrong YAML indentation could put that key into a metadata map, which would
+                // publish it.
                 case MAP ->
                         alone.containsDescendantOf(real) == ConfigurationPropertyState.PRESENT
                                 && !written.isKey(value());

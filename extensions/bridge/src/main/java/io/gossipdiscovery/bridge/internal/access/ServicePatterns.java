@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Names of services, in which {@code *} stands for any text. Ignores case. Immutable. */
+/**
+ * Matches service names against patterns such as {@code stock-*}, in which {@code *} stands for any
+ * text. Matching ignores case. Immutable.
+ */
 public final class ServicePatterns {
     public static final ServicePatterns NONE = new ServicePatterns(List.of());
     public static final ServicePatterns ALL = new ServicePatterns(List.of("*"));

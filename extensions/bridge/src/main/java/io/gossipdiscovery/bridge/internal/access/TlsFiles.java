@@ -86,8 +86,8 @@ public final class TlsFiles {
     }
 
     /**
-     * Reads the files again, and returns whether they have changed. If they are wrong, keeps the
-     * old contexts.
+     * Reads the PEM files again, and returns whether they have changed. If the new files are
+     * invalid, the previous TLS contexts stay in use.
      */
     public boolean reload() {
         try {
@@ -120,8 +120,9 @@ public final class TlsFiles {
                     SslContextBuilder.forClient()
                             .keyManager(stream(pem.certificate), stream(pem.key));
             if (pem.authorities.isPresent()) {
-                // Client certificates are optional, because a load balancer's health check has
-                // none. Polls are verified separately with peerHasName.
+                // Let the handshake succeed without a client certificate, because a load balancer's
+                // health check has none. Requests from other sites still need a certificate, which
+                // is checked later with peerHasName().
                 server.trustManager(stream(pem.authorities.get())).clientAuth(ClientAuth.OPTIONAL);
                 client.trustManager(stream(pem.authorities.get()));
             }

@@ -6,8 +6,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Describes a change of the token file. Both maps go from the hash of a token to the {@link Party}
- * with that token's permissions.
+ * The contents of the bridge's token file before and after it was edited. The bridge compares them
+ * to find the registrations that are no longer permitted.
+ *
+ * @param before the permissions that each token used to grant, keyed by the hash of the token
+ * @param after the permissions that each token grants now, keyed in the same way
  */
 public record TokenChange(Map<String, Party> before, Map<String, Party> after) {
 

@@ -23,13 +23,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The tokens of a file, and the services that each may register. Any thread may call {@link #find},
- * but only one may call {@link #reload}.
+ * Loads the bridge's access tokens from a file, which also lists the services that each token may
+ * register. Any thread may call {@link #find}, but only one thread may call {@link #reload}.
  */
 public final class Tokens {
     private static final Logger log = BackgroundLog.getLogger(Tokens.class);
 
-    /** A token with fewer characters is taken for a password that somebody could guess. */
+    /** The minimum length of a strong token. A shorter token is treated as a guessable password. */
     private static final int STRONG_LENGTH = 16;
 
     /**
@@ -81,7 +81,8 @@ public final class Tokens {
     }
 
     /**
-     * Reads the file again. If it is wrong, logs that once and keeps the present tokens.
+     * Reads the token file again. If the file is invalid, the error is logged once and the previous
+     * tokens stay in use.
      *
      * @return empty if the tokens are still the same
      */
@@ -142,8 +143,8 @@ public final class Tokens {
         if (!parts.matches()) {
             throw wrongLine(line, "must be 'TOKEN read' or 'TOKEN register orders,stock-*'.");
         }
-        // The party name is public, so it must not contain the hash of a weak token, which could be
-        // cracked offline.
+        // The name is visible to others, who could crack the hash of a short token offline. For
+        // such a token, derive the name from its permissions instead.
         String name = Party.TOKEN_PREFIX + hash(isWeak(token) ? rights : token).substring(0, 8);
         ServicePatterns services =
                 parts.group(1) == null

@@ -1,4 +1,4 @@
-/** Tokens, and the services that each may register. */
+/** Access tokens, the permissions that they grant, and TLS certificates. */
 @NullMarked
 package io.gossipdiscovery.bridge.internal.access;
 

@@ -10,7 +10,10 @@ public enum Api {
     EUREKA,
     /** The part of Consul's API that reads services. Its usual port is 8500. */
     CONSUL,
-    /** DNS by UDP and TCP, with Consul's names. Its usual port is 8600. */
+    /**
+     * DNS over UDP and TCP, for names such as {@code orders.service.consul}. The usual port is
+     * 8600.
+     */
     DNS,
     /**
      * Serves scrape targets for Prometheus' HTTP service discovery at {@code /prometheus}. The

@@ -55,7 +55,7 @@ public final class BridgeConfig {
         this.values = values;
     }
 
-    /** Returns the settings of a bridge whose ports are all off. */
+    /** Returns the default configuration, in which no API is enabled. */
     public static BridgeConfig create() {
         return new BridgeConfig(new Values());
     }

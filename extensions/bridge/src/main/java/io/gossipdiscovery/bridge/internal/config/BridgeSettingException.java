@@ -12,8 +12,8 @@ public final class BridgeSettingException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Matches a setting name in braces. The word {@code service} is excluded, because it is a
-     * placeholder in the address of an ingress.
+     * Matches a setting name in a message template, such as {@code {token-file}}. It skips {@code
+     * {service}}, which is not a setting but a placeholder that users write in an ingress address.
      */
     private static final Pattern SETTING = Pattern.compile("\\{(?!service})([a-z-]+)}");
 

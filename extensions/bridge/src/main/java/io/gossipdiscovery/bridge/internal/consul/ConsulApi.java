@@ -76,8 +76,9 @@ public final class ConsulApi implements RequestHandler {
             new SnapshotCache(System.currentTimeMillis(), ThreadLocalRandom.current().nextInt());
 
     /**
-     * The pending blocking queries, keyed by the name under which {@link SnapshotCache} stores the
-     * data that they watch. Each query occupies a connection, which limits their number.
+     * The blocking queries (Consul's long polls) that are waiting for a change, keyed by the name
+     * of the snapshot that they watch in {@link SnapshotCache}. The map needs no size limit,
+     * because each query occupies one of a limited number of connections.
      */
     private final Map<String, Set<CompletableFuture<Boolean>>> waiting = new HashMap<>();
 

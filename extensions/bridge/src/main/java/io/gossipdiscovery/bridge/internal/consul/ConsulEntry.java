@@ -35,7 +35,8 @@ record ConsulEntry(
      * they receive calls, because some clients ignore the "critical" health status.
      */
     static List<ConsulEntry> list(String service, Route route, ServiceAliases tags) {
-        // Make the ids unique. A restarted process can be listed together with its predecessor, and
+        // Key the entries by Consul node and instance id, so that no id appears twice on a node.
+        // After a restart, the catalog may list both the old and the new process under one id, and
         // Traefik would mix up their health checks.
         Map<List<String>, ConsulEntry> all = new LinkedHashMap<>();
         route.entries().forEach(it -> of(service, it, tags, null).addTo(all));

@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/** Writes instances with the names and types of Consul's fields. */
+/** Renders instances as the JSON that Consul's HTTP API returns. */
 record ConsulJson(String datacenter) {
-    /** Returns an element of {@code health/service}. */
+    /** Renders one instance for the array that Consul's {@code /v1/health/service/NAME} returns. */
     JsonObject health(ConsulEntry entry) {
         JsonArray checks = new JsonArray();
         checks.add(check(entry));
@@ -30,7 +30,11 @@ record ConsulJson(String datacenter) {
         return json;
     }
 
-    /** Returns an element of {@code catalog/service}. */
+    /**
+     * Renders one instance for the array that Consul's {@code /v1/catalog/service/NAME} returns.
+     * That endpoint uses a flat object, with the node's fields next to fields such as {@code
+     * ServicePort}.
+     */
     JsonObject catalog(ConsulEntry entry) {
         JsonObject json = node(entry);
         json.add("NodeMeta", json.remove("Meta"));
@@ -83,8 +87,8 @@ record ConsulJson(String datacenter) {
     }
 
     /**
-     * Returns the health check of an instance. It includes every value that Traefik uses, because
-     * Traefik reloads the services only when a check changes.
+     * Renders the Consul health check of an instance. The port and the tags are repeated in the
+     * check, because Traefik reloads its services only when a check changes.
      */
     JsonObject check(ConsulEntry entry) {
         Route.Reason reason = entry.leftOut();
@@ -101,7 +105,10 @@ record ConsulJson(String datacenter) {
         return json;
     }
 
-    /** Returns {@code catalog/services}: the tags of each service. */
+    /**
+     * Builds the response of Consul's {@code /v1/catalog/services}, which maps each service name to
+     * the tags of its instances.
+     */
     JsonObject names(List<ConsulEntry> entries) {
         Map<String, Set<String>> tags = new TreeMap<>();
         for (ConsulEntry entry : entries) {

@@ -49,9 +49,11 @@ record ConsulQuery(
             Map.of("ns", 1.0, "us", 1e3, "µs", 1e3, "ms", 1e6, "s", 1e9, "m", 60e9, "h", 3600e9);
 
     /**
-     * Reads the parameters, or throws a {@link HttpStatusException}.
+     * Parses the query parameters of a request, and throws an {@link HttpStatusException} if one is
+     * invalid or unsupported.
      *
-     * @param more the parameters that only this route has
+     * @param more which of the filter parameters {@code tag} and {@code passing} the endpoint
+     *     supports
      */
     static ConsulQuery of(Request request, Datacenters datacenters, Set<String> more) {
         request.query().forEach((name, values) -> values.forEach(it -> check(name, it)));

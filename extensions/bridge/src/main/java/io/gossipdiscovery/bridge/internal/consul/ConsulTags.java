@@ -23,7 +23,7 @@ public final class ConsulTags {
                 .toList();
     }
 
-    /** Returns whether a tag is among these. Ignores case, as Consul does. */
+    /** Returns whether the list contains the tag, ignoring case as Consul does. */
     public static boolean has(List<String> tags, String tag) {
         return tags.stream().anyMatch(tag::equalsIgnoreCase);
     }

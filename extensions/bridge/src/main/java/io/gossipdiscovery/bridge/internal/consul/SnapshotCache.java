@@ -45,8 +45,10 @@ final class SnapshotCache {
     private static final int BRIDGE_BITS = 10;
 
     /**
-     * The cached state of one service. {@code lists} names the all-services snapshots that include
-     * it.
+     * The cached instances of one service.
+     *
+     * @param lists the names of the snapshots that cover many services and include this one, such
+     *     as {@link #ALL}
      */
     private record Service(Route route, IndexedSnapshot snapshot, Set<String> lists) {}
 

@@ -57,9 +57,9 @@ public final class DnsAnswers {
     private static final int RECORD_BYTES = 12;
 
     /**
-     * The SRV weight of one instance in a response that also lists an ingress, whose weight is a
-     * multiple because it fronts several instances. The value is 256 because HAProxy divides SRV
-     * weights by 256.
+     * The SRV weight per instance when targets have unequal weights. For example, an ingress in
+     * front of three instances gets three times this weight. The value is 256 because HAProxy
+     * divides SRV weights by 256.
      */
     private static final int WEIGHT_UNIT = 256;
 
@@ -178,7 +178,8 @@ public final class DnsAnswers {
             answer.getHeader().setRcode(fill(answer, maxBytes));
         }
         if (transport == Transport.TCP) {
-            // Clear the truncation flag, because a retry could not get a larger response.
+            // The truncation flag tells a client to retry over TCP. This query already came over
+            // TCP, so clear the flag even if some records did not fit.
             answer.getHeader().unsetFlag(Flags.TC);
         }
         return answer.toWire();

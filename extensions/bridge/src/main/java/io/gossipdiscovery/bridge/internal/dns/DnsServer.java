@@ -43,7 +43,10 @@ public final class DnsServer {
     /** Maximum size of a query by TCP. A larger one closes the connection. */
     private static final int MAX_QUERY_BYTES = 2048;
 
-    /** Maximum bytes that are read from a connection before the others get their turn. */
+    /**
+     * The maximum number of bytes in one read from a TCP connection. It is small, so that a busy
+     * connection cannot starve the other connections.
+     */
     private static final int READ_BYTES = 512;
 
     /**
@@ -54,7 +57,10 @@ public final class DnsServer {
 
     private static final int UDP_READS_AT_ONCE = 256;
 
-    /** Maximum number of free UDP ports that are tried until one is free for TCP, too. */
+    /**
+     * How many random ports are tried if the configured port is 0. DNS needs the same port for UDP
+     * and TCP, and a free UDP port may be in use for TCP.
+     */
     private static final int MAX_ATTEMPTS = 20;
 
     /**
@@ -84,8 +90,8 @@ public final class DnsServer {
     private final RateLimit workNanos = new RateLimit(250_000_000, 1_000_000_000);
 
     /**
-     * Limits, for each client address, by how many bytes UDP responses may exceed the queries. This
-     * curbs amplification attacks with a forged sender address.
+     * Limits the bytes that each client address receives over UDP in excess of what it has sent.
+     * This curbs amplification attacks with a forged sender address.
      */
     private final RateLimit amplifiedBytes = new RateLimit(32 << 10, 128 << 10);
 
@@ -235,7 +241,8 @@ public final class DnsServer {
                                     .writeShort(answer.length)
                                     .writeBytes(answer));
             if (!written.isDone()) {
-                // Charge a minimum size, because even a small response occupies memory.
+                // Count at least READ_BYTES against the limit on unsent data, because even a tiny
+                // queued response has a memory overhead.
                 int bytes = Math.max(answer.length, READ_BYTES);
                 addUnsent(bytes);
                 written.addListener(done -> addUnsent(-bytes));

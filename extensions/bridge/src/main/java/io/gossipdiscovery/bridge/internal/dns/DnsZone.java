@@ -60,7 +60,10 @@ final class DnsZone {
     /** The result for a service name: its callable instances, of which there is at least one. */
     record Instances(List<Instance> all) implements Found {}
 
-    /** The target of an SRV record. */
+    /**
+     * The result for a {@code HEX.addr} name, which encodes an IP address. SRV records point to
+     * such names.
+     */
     record Address(InetAddress address) implements Found {}
 
     /** A name without records. */
@@ -95,8 +98,9 @@ final class DnsZone {
      * known datacenter.
      */
     private @Nullable String siteAtEnd(List<String> labels) {
-        // Recognize a datacenter by its position, because it may itself be named "service" or
-        // "addr".
+        // The last label can be a datacenter only if it stands alone or follows a keyword such as
+        // "service", as in orders.service.west. The position has to decide, because a datacenter
+        // may itself be named "service" or "addr".
         return labels.size() == 1
                         || labels.size() > 1 && KIND.matcher(last(front(labels))).matches()
                 ? datacenters.siteOf(last(labels))

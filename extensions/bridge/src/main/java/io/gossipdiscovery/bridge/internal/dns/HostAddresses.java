@@ -30,7 +30,10 @@ final class HostAddresses implements AutoCloseable {
     /** Minimum time between two lookups of a name. The JVM has a cache, too. */
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Maximum number of lookups at a time. The others wait, at most one for each host. */
+    /**
+     * The maximum number of concurrent DNS lookups. Further lookups are queued, at most one per
+     * host.
+     */
     private static final int MAX_THREADS = 16;
 
     /**
@@ -134,7 +137,10 @@ final class HostAddresses implements AutoCloseable {
         threads.allowCoreThreadTimeOut(true);
     }
 
-    /** Returns the last known address, or null. Begins a lookup if the last one is old. */
+    /**
+     * Returns the cached IP address of an instance's host, or null if none is known yet. Starts a
+     * DNS lookup in the background if the cache entry is due for a refresh.
+     */
     @Nullable InetAddress get(Instance instance, long nowNanos) {
         Host host = hosts.computeIfAbsent(instance.host(), any -> new Host(instance, nowNanos));
         InetAddress known = host.address;
@@ -142,7 +148,10 @@ final class HostAddresses implements AutoCloseable {
         return known;
     }
 
-    /** Begins to look up the new hosts of these instances, and forgets all other hosts. */
+    /**
+     * Limits the cache to the hosts of the given instances, and starts resolving the hosts that are
+     * not cached yet.
+     */
     void keep(List<Instance> instances, long nowNanos) {
         Set<String> names = instances.stream().map(Instance::host).collect(Collectors.toSet());
         hosts.keySet().retainAll(names);

@@ -187,8 +187,9 @@ public final class EurekaApi implements RequestHandler {
 
     private Response read(Request request, List<String> path) {
         if (request.header("User-Agent").equals(EurekaServerClient.USER_AGENT)) {
-            // Return no data to another bridge. If bridges copied from each other, they would renew
-            // the leases forever.
+            // The request comes from another bridge that is set up to copy registrations from this
+            // one. Return nothing, because two bridges that copied from each other would keep
+            // renewing the leases of stopped clients.
             return Response.empty(204);
         }
         readiness.checkReady();
@@ -323,8 +324,8 @@ public final class EurekaApi implements RequestHandler {
             return OK;
         }
         Response notFound = notRegistered(key);
-        // Withdraw the instance anyway, because other nodes may still list it from before this
-        // bridge started.
+        // This bridge does not know the instance, but other nodes may still list it from before the
+        // bridge started. Tell them to remove it.
         node.held().withdraw(key);
         return notFound;
     }
@@ -345,9 +346,9 @@ public final class EurekaApi implements RequestHandler {
         if (known == null) {
             return notRegistered(key);
         }
-        // Refuse to change the status of an application that is also a cluster member, unless the
-        // request has lastDirtyTimestamp. Only the application's own Eureka client sends that
-        // parameter, and the application then updates its gossip status too.
+        // The application also runs a gossip node, and announces its status there. Accept a change
+        // only from its own Eureka client, because the application then updates its gossip status
+        // too. Only that client sends lastDirtyTimestamp.
         if (registry.findMember(key) != null && request.parameter("lastDirtyTimestamp") == null) {
             throw belongsToMember();
         }

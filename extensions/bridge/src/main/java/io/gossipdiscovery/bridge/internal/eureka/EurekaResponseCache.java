@@ -44,8 +44,9 @@ final class EurekaResponseCache {
     private static final int MAX_KEPT_BYTES = 8 << 20;
 
     /**
-     * Cached responses stay valid, even if the catalog changes, for this multiple of the time it
-     * took to build them. This leaves time for heartbeats when a large catalog changes constantly.
+     * Limits how often responses are rebuilt while the catalog keeps changing. The cache is kept
+     * for this multiple of the time that it took to fill, for example for 100 ms after 20 ms of
+     * work. That leaves the event loop time to handle heartbeats.
      */
     private static final int REST_FACTOR = 5;
 
@@ -101,16 +102,19 @@ final class EurekaResponseCache {
     }
 
     /**
-     * Answers a delta request with the recent changes and a hash that deliberately never matches,
-     * which makes clients that verify it fetch the full list. Eureka's own hash only counts
-     * statuses, so it would not reveal a replaced instance. The hash still changes with the
-     * contents, because the Python client skips a delta whose hash it has seen.
+     * Answers a request to Eureka's {@code /apps/delta} with the recently changed instances.
+     *
+     * <p>A client checks its updated list against a hash in the response, and fetches the full list
+     * on a mismatch. Eureka's hash only counts the instances in each status, so it would not reveal
+     * that one instance has replaced another. The bridge therefore sends a hash that never matches.
+     * That hash still varies with the contents, because the Python client skips a delta whose hash
+     * it has seen before.
      */
     Response delta(EurekaResponseWriter format) {
         refresh();
         List<RecentChanges.Change> recent = changes.list(System.nanoTime());
-        // The list's size is a sufficient cache key, because for an unchanged catalog the list can
-        // only lose its oldest entries.
+        // Cache the response by the number of changes. Until the catalog changes, entries can only
+        // expire from the list, so two lists of the same size have the same contents.
         return keptAnswer(
                 new Key("delta", String.valueOf(recent.size()), format),
                 () -> delta(recent, format));
@@ -247,10 +251,11 @@ final class EurekaResponseCache {
     }
 
     /**
-     * Returns the instances of a service with the status that Eureka clients should see. Callable
-     * instances are UP, and other live instances get a different status. As in Eureka, two more
-     * kinds stay UP: a client without a port, and an instance whose port still answers although its
-     * node no longer gossips.
+     * Returns the instances of a service, each with the status that Eureka clients should see.
+     *
+     * <p>In general, an instance is shown as UP only if routing would send calls to it. There are
+     * two exceptions, which a Eureka server would also show as UP: a Eureka client that has no
+     * port, and an application that has stopped gossiping but still accepts connections.
      */
     private List<Listed> listed(Catalog from, String service) {
         remember(from);
@@ -300,8 +305,9 @@ final class EurekaResponseCache {
         if (entry.site().isEmpty()) {
             return it;
         }
-        // Replace the VIP addresses of an instance from another site. With its original addresses,
-        // it would get calls that are meant for local instances.
+        // Eureka clients look instances up by VIP address. Do not keep the VIPs of an instance from
+        // another site, which could attract calls meant for local instances. Use the VIPs of the
+        // service's local instances, or else the service name.
         EurekaRegistration remote = it;
         for (Map.Entry<EurekaField, ServiceAliases> field : vips.entrySet()) {
             List<String> inherited = field.getValue().of(service, entry);

@@ -145,7 +145,8 @@ public record EurekaResponseWriter(boolean isJson, boolean isGzipped) {
         dataCenter(out, it);
         lease(out, it);
         Map<String, String> shown = metadataOf(it);
-        // Hide this entry from Eureka clients, because the bridge may have added it itself.
+        // Hide the metadata entry that controls port probes. The bridge may have added it, in which
+        // case it is not part of what the client registered.
         shown.remove(Instance.PROBE);
         metadata(out, shown);
         for (Map.Entry<EurekaField, String> field : RegistrationReader.TEXTS.entrySet()) {

@@ -89,7 +89,8 @@ final class EurekaServerCopier {
                 context.config().copyFrom().stream().map(EurekaServerClient::new).toList()) {
             try {
                 EurekaServerClient.Copy copy = server.read();
-                // Waits, so that copies do not pile up while the event loop is busy.
+                // Wait until the event loop has applied the downloaded registrations. Otherwise,
+                // further downloads would pile up in memory while the loop is busy.
                 context.loop()
                         .submit(ThreadFailureGuard.task(() -> apply(server, copy)))
                         .awaitUninterruptibly();

@@ -7,8 +7,9 @@ import java.util.Locale;
 import java.util.UUID;
 
 /**
- * Gives the names of Eureka's clients a form that the catalog accepts. Eureka allows any text, so a
- * name that the catalog would refuse is replaced by a similar one that ends in its hash.
+ * Converts the application names and instance ids of Eureka clients to names that are valid in the
+ * catalog. Eureka allows any text, so an invalid name is replaced by a similar name that ends in a
+ * hash of the original.
  */
 final class NameSanitizer {
 

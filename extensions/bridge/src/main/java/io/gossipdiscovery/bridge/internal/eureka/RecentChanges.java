@@ -14,14 +14,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Finds the changes of the last three minutes, which Eureka serves as its delta, by comparing one
- * list with the next. It has no clock and is not thread-safe.
+ * Tracks which instances have changed in the last three minutes, for Eureka's {@code /apps/delta}
+ * endpoint. Changes are found by comparing each list of instances with the previous list. The
+ * caller supplies the time. Not thread-safe.
  */
 final class RecentChanges {
 
     private static final long RETENTION_NANOS = TimeUnit.MINUTES.toNanos(3);
 
-    /** An instance in the list, with the name and the status under which it is listed. */
+    /** A catalog entry with the service name and the status that Eureka clients see for it. */
     record Listed(String service, CatalogEntry entry, InstanceStatus status) {
 
         /**
@@ -79,8 +80,9 @@ final class RecentChanges {
     }
 
     /**
-     * Returns the recent changes. Deletions come first, because a successor may have the same
-     * address.
+     * Returns the recent changes, with deletions first. A new instance may reuse the address of a
+     * deleted one, and a client that identifies instances by address would otherwise delete the new
+     * instance.
      */
     List<Change> list(long nowNanos) {
         return Stream.concat(deleted.values().stream(), present.values().stream())

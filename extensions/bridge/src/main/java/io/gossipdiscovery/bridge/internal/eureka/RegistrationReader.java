@@ -106,8 +106,8 @@ public final class RegistrationReader {
         try {
             instance = Instance.of(key.service(), key.id(), host, 0);
         } catch (IllegalArgumentException e) {
-            // Use the IP address instead of an invalid host name, such as a number, which a
-            // resolver might interpret as any address.
+            // The host name is invalid, so fall back to the client's IP address. A plain number,
+            // for example, is invalid because a resolver might read it as an IP address.
             instance = Instance.of(key.service(), key.id(), required(json, "ipAddr"), 0);
         }
         fields.put(EurekaField.ORIGINAL_APP, app.equalsIgnoreCase(key.service()) ? "" : app);

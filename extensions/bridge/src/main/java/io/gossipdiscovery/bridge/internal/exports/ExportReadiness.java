@@ -18,14 +18,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides whether a node knows its cluster well enough to export it. An incomplete list would make
- * the other site remove instances, whereas an error makes it keep them. Not thread-safe.
+ * Decides whether this node knows enough of its cluster to send the list of instances to other
+ * sites. Until then, polls get an error, which makes the polling site keep the instances that it
+ * has. An incomplete list would make it remove running instances. Not thread-safe.
  */
 final class ExportReadiness {
     private final ClusterNode node;
     private final List<String> exported;
 
-    /** The id that this node had when it became ready to export, or null while it is not ready. */
+    /**
+     * This node's id at the time it became ready to export, or null while it is not ready. If the
+     * node's id changes, readiness is checked again.
+     */
     private @Nullable NodeId learnedAs;
 
     private long learnedNanos;
@@ -87,10 +91,12 @@ final class ExportReadiness {
     }
 
     /**
-     * Returns whether this node seems to be separated from the main cluster, for example by a wrong
-     * key or a firewall. That is assumed if it sees no instance of any exported service, and either
-     * cannot find a seed or knows only link nodes. A peer is recognized as a link node only a
-     * moment after it joins, so the check is repeated while {@link #isNew} is true.
+     * Returns whether this node seems to be separated from the applications of its cluster, for
+     * example by a wrong key or a firewall. That is assumed if it sees no instance of any exported
+     * service, and either a seed is missing or all live members are link nodes.
+     *
+     * <p>A link node looks like an application for a moment after it joins, so this check is
+     * repeated while {@link #isNew} is true.
      */
     private boolean isOnIsland() {
         return !node.self().address().isLoopback()
@@ -151,8 +157,8 @@ final class ExportReadiness {
     }
 
     /**
-     * Returns a number that identifies the current period of readiness. It changes whenever the
-     * node becomes ready again, for example after a partition.
+     * Returns the time in nanoseconds at which this node last became ready to export. A different
+     * value shows that the node was not ready in between, for example during a partition.
      */
     long period() {
         return learnedNanos;

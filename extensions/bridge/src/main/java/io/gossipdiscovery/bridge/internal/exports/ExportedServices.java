@@ -149,8 +149,8 @@ final class ExportedServices {
     }
 
     /**
-     * Adds this site's weight to an exported instance, so that other sites remember the weight as
-     * long as they know the instance.
+     * Attaches this site's weight, which scales the failover traffic that it receives, to an
+     * exported instance. Other sites then know the weight for as long as they know the instance.
      */
     private Instance withWeight(Instance instance) {
         int behind = instance.remote().map(Instance.Remote::instancesBehind).orElse(0);

@@ -24,7 +24,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Answers the polls of all other sites, at any path. Used on the event loop. */
+/**
+ * Handles the HTTP requests (polls) with which other sites fetch this site's instances. The request
+ * path is ignored. Used on the event loop.
+ */
 public final class Exporter implements RequestHandler {
     /**
      * Maximum number of polling sessions remembered for one remote site. At the limit, the least
@@ -61,8 +64,9 @@ public final class Exporter implements RequestHandler {
         long number = Long.MIN_VALUE;
 
         /**
-         * The {@link ExportReadiness#period} in which the importer was last in sync with this
-         * exporter.
+         * The {@link ExportReadiness#period} in which the polling node was found to have either no
+         * instances or the same instances as this node. Shortly after joining, this node refuses
+         * polls until that is so, because its own list may be incomplete.
          */
         OptionalLong agreedIn = OptionalLong.empty();
     }
@@ -168,8 +172,8 @@ public final class Exporter implements RequestHandler {
                                 context.scheduler().nanoTime(),
                                 new CompletableFuture<>());
                     } catch (PollFailure.Found e) {
-                        // Keep trying the other links, because a reloaded key file may contain
-                        // another link's key.
+                        // The poll may still belong to another link, so try the remaining links.
+                        // While key files are being changed, two links can have the same key.
                         failure = e.failure();
                     }
                 }
@@ -236,12 +240,13 @@ public final class Exporter implements RequestHandler {
     private void answer(Open open, boolean isDue) {
         try {
             long now = context.scheduler().nanoTime();
-            // Build the export first, so that the readiness check below is at least as recent as
-            // the data.
+            // Collect the instances before checking readiness. In the opposite order, the node
+            // could lose its peers right after the check, and export an incomplete list.
             ExportedServices.Export export = export(open);
             checkReady(now);
             if (readiness.period() - open.sinceNanos > 0) {
-                // The node has rejoined since the poll arrived.
+                // The node has rejoined its cluster while the poll was waiting, and may not know
+                // all instances yet. Refuse the poll, so that the other site sends a new one.
                 throw PollFailure.NOT_READY.refusal();
             }
             if (isDue || !export.groups().hash().equals(open.poll.hash())) {

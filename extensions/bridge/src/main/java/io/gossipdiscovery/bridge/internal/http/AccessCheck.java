@@ -23,15 +23,15 @@ public final class AccessCheck {
     public static final AccessCheck THIS_MACHINE = new AccessCheck(null, true);
 
     /**
-     * The check for the port of site links, whose handler authenticates each POST by the link's
-     * key.
+     * The check for the port that other sites poll. It requires no token, because the request
+     * handler authenticates each poll by decrypting its body with the link's key.
      */
     public static final AccessCheck KEY_IN_BODY = new AccessCheck(null, false);
 
     /**
-     * The delay for requests from an address that has sent too many wrong tokens. Together with the
-     * limit on unauthenticated connections, it allows about 340 guesses per second. A token with
-     * which the address has already authenticated is not delayed.
+     * How long a request is delayed if its IP address has sent too many wrong tokens. Because
+     * unauthenticated connections are limited too, an attacker can try only about 340 tokens per
+     * second. There is no delay if the address has used the same token successfully before.
      */
     static final Duration GUESS_DELAY = Duration.ofSeconds(3);
 
@@ -148,7 +148,8 @@ public final class AccessCheck {
             return password(authorization[1]);
         }
         if (authorization.length == 1 && !authorization[0].isEmpty()) {
-            // The http_sd_configs of older Prometheus versions omit the scheme.
+            // Accept a token without "Bearer" in front, which is how older Prometheus versions send
+            // it for HTTP service discovery.
             return authorization[0];
         }
         String parameter = request.parameter("token");

@@ -38,8 +38,9 @@ final class FairQueue {
     private final Map<String, Backlog> recent = new LruMap<>(MAX_IDLE_PARTIES);
 
     /**
-     * The processing time used by the client that was served last. When an idle client returns, its
-     * used time is raised to this value, so it cannot save up credit.
+     * The total processing time of the client that was served last. A client that submits a task is
+     * treated as having used at least this much. Otherwise, a client that has long been idle could
+     * monopolize the event loop until it had caught up.
      */
     private long floorNanos;
 
@@ -74,8 +75,8 @@ final class FairQueue {
     }
 
     /**
-     * Schedules the next batch of tasks. A scheduled task lets Netty handle I/O first, which an
-     * ordinary task would not.
+     * Schedules the next batch of tasks. It uses {@code schedule} rather than {@code execute}, so
+     * that Netty handles pending I/O before the batch runs.
      */
     private void scheduleSlice(ScheduledExecutorService loop) {
         nextSlice =

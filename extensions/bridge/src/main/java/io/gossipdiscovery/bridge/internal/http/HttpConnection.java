@@ -65,12 +65,16 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     private static final int HEAP_PER_LINE = 150;
 
     /**
-     * The maximum buffer size that an idle connection is assumed to retain. Netty's HTTP decoder
-     * keeps the buffer of the longest line that it has read.
+     * The upper bound in bytes for the estimated buffer memory of an idle connection. Even an idle
+     * connection has a buffer, because Netty's HTTP decoder keeps room for the longest line that it
+     * has read.
      */
     private static final int MAX_KEPT_BYTES = 16 * 1024;
 
-    /** A larger answer is written in parts of this size, because Netty copies what it is given. */
+    /**
+     * The chunk size for writing large responses. Netty copies each buffer that it writes, so a
+     * single write would duplicate the whole body in memory.
+     */
     private static final int CHUNK_BYTES = 16 * 1024;
 
     private enum State {
@@ -99,7 +103,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     private @Nullable String party;
 
     /**
-     * The tasks of this connection that wait in the queue, each with the handle that withdraws it.
+     * Maps each task that this connection has in the {@link FairQueue} to the handle that cancels
+     * it. The tasks are cancelled when the connection closes.
      */
     private final Map<Runnable, Subscription> queued = new HashMap<>();
 
@@ -167,8 +172,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     }
 
     /**
-     * Returns the name of the account that this connection is charged to. Unauthenticated clients
-     * share one account per IP address.
+     * Returns the client name under which this connection's resource use is counted.
+     * Unauthenticated clients are named after their IP address.
      */
     private String account() {
         return party != null ? party : "stranger " + Request.addressOf(channel);
@@ -244,8 +249,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     @Override
     protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
         if (state == State.IDLE) {
-            // This request arrived in the same read as the previous one, so it has not been started
-            // yet.
+            // FirstBytes normally calls beginRequest(), but it misses a request that arrives in the
+            // same socket read as the previous one.
             beginRequest();
         } else if (state != State.READING) {
             state = State.CLOSING;
@@ -287,7 +292,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
             body = new ByteArrayOutputStream(0);
             state = State.ANSWERING;
 
-            // From here on, the handler is responsible for timeouts.
+            // The request is complete, so cancel its read timeout. The handler decides how long the
+            // response may take.
             cancelTimeout();
             if (accessCheck.mustDelay(complete, System.nanoTime())) {
                 timeout =

@@ -11,7 +11,10 @@ public final class HttpStatusException extends RuntimeException {
         this.status = status;
     }
 
-    /** Returns the answer of a bridge that does not know the services yet. */
+    /**
+     * Returns the error with which a starting bridge responds until it knows the cluster's
+     * services.
+     */
     public static HttpStatusException notReady() {
         return new HttpStatusException(
                 503,

@@ -34,9 +34,9 @@ final class ImportQuota {
     }
 
     /**
-     * Chooses which instances of a site to import, and reserves quota for them. A service that does
-     * not fit is omitted entirely. If it fails to fit only because other sites or clients use the
-     * quota, it keeps its previous number of instances.
+     * Chooses which instances of a site to import, and reserves quota for them. A service that is
+     * too large for the site's maximum quota is omitted entirely. A service that would fit if other
+     * sites and clients used less keeps as many instances as it had before.
      *
      * @param services the instances by service name, the most important service first
      * @param before the keys of the instances that were chosen last time

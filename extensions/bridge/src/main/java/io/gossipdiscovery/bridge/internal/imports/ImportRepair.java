@@ -19,9 +19,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Finds instances for which the catalog differs from what the other site has sent. It never
- * overrides another node whose link works, so the catalog stabilizes even if two exporters
- * disagree. This class has no clock and is not thread-safe.
+ * Finds the imported instances that are missing, outdated or obsolete in the local catalog,
+ * compared with the list that the remote site has sent.
+ *
+ * <p>Instances that another local node announces over a working link are left alone. Otherwise, two
+ * link nodes that receive different lists would keep correcting each other. The caller supplies the
+ * time. Not thread-safe.
  */
 final class ImportRepair {
     /**
@@ -61,8 +64,8 @@ final class ImportRepair {
     }
 
     /**
-     * Restarts the {@link #DELAY} for an imported instance that this node has just announced or
-     * withdrawn.
+     * Records that this node has just announced or withdrawn an imported instance. The catalog then
+     * gets another {@link #DELAY} to catch up before the instance is considered wrong.
      */
     void changed(Instance.Key key) {
         wrongSinceNanos.remove(key);

@@ -18,13 +18,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Runs the link to one site, and announces its state. Used on the event loop. */
+/**
+ * Polls one remote site for its instances, and tells the local cluster whether that site is
+ * connected. Used on the event loop.
+ */
 public final class Link {
     private static final Logger log = BackgroundLog.getLogger(Link.class);
 
     /**
-     * How long the next poll is delayed for each imported instance that a response has changed. The
-     * total delay is capped. This limits how much gossip another site can cause in this cluster.
+     * The pause before the next poll, per instance that the last response has changed. Each change
+     * must be gossiped, so the pause limits how much traffic another site can cause in this
+     * cluster. The total pause is capped.
      */
     private static final Duration PAUSE_PER_CHANGE = Duration.ofNanos(500_000);
 
@@ -78,8 +82,8 @@ public final class Link {
     }
 
     /**
-     * Runs the periodic work of the link. Polling starts once the node knows the addresses of its
-     * own site.
+     * Runs the link's timeouts and checks, and announces changes of its state. Polling starts only
+     * after this node has joined its own cluster.
      */
     public void tick(long nowNanos) {
         guarded(
@@ -190,8 +194,9 @@ public final class Link {
     }
 
     /**
-     * Returns the site's position in the failover order, moving a disconnected site behind the
-     * others. If all local link nodes then stop, callers still prefer a site that was working.
+     * Returns the position in the failover order to announce for the remote site. A disconnected
+     * site is moved to the end. That matters if all local link nodes stop later: every site then
+     * looks disconnected, but callers still prefer a site that was working.
      */
     private int order(State next) {
         if (state == null) {

@@ -13,7 +13,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The addresses behind the URLs of a link. Used on the event loop, which never waits for DNS. */
+/**
+ * Resolves the URLs of a remote site's link nodes to IP addresses. Used on the event loop, so DNS
+ * lookups run in the background.
+ */
 final class LinkAddresses {
     /** Minimum time between two lookups of a name. */
     private static final long LOOK_UP_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -69,7 +72,10 @@ final class LinkAddresses {
         names = urls.stream().map(url -> new Name(url, context.scheduler().nanoTime())).toList();
     }
 
-    /** Returns the addresses that are known now, and looks the names up for the next call. */
+    /**
+     * Returns the cached addresses of the remote site without blocking. Also starts any DNS lookups
+     * that are due, whose results appear in later calls.
+     */
     List<Target> all(long nowNanos) {
         List<Target> all = new ArrayList<>();
         for (Name name : names) {

@@ -57,7 +57,10 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject>
     private final EventLoop loop;
     private final @Nullable SslContext tls;
 
-    /** The name that the server's certificate must have, or null if that is the host of the URL. */
+    /**
+     * The site name that the server's certificate must contain. If null, the certificate is checked
+     * against the URL's host, as usual for HTTPS.
+     */
     private final @Nullable String site;
 
     private @Nullable Channel channel;
@@ -206,8 +209,8 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject>
     protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
         long now = System.nanoTime();
         Listener current = listener;
-        // Discard a response that was waiting while this process was paused, because it is
-        // outdated.
+        // Check the timeout before using the response. If this process was paused, the response may
+        // have waited in the socket buffer and be out of date.
         if (current == null || checkTimeout(now)) {
             close();
             return;

@@ -8,9 +8,9 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Determines the state that a link node announces for a link. Every change is gossiped and logged,
- * so changes of the problem text and the round-trip time are damped. This class has no clock and is
- * not thread-safe.
+ * Derives the state of a link, such as linked or disconnected, from the results of its polls. Every
+ * change is gossiped and logged, so the error message and the round-trip time are updated only
+ * sparingly. The caller supplies the time. Not thread-safe.
  */
 final class LinkState {
     /**
@@ -20,17 +20,21 @@ final class LinkState {
     static final Duration DISCONNECTED_AFTER = Duration.ofMillis(2700);
 
     /**
-     * The maximum time that one tick can add. A longer gap means that this process was paused,
-     * which must not count against the link.
+     * The most that one call of {@link #tick} adds to the measured time without a response. A
+     * longer gap between calls means that this process was paused, which must not make the remote
+     * site look disconnected.
      */
     private static final long MAX_TICK_NANOS = Duration.ofMillis(500).toNanos();
 
-    /** How long a failed poll is reported as the reason why the site does not answer. */
+    /**
+     * How long the error of a failed poll is remembered, to explain to operators why the site does
+     * not answer.
+     */
     private static final long FAILURE_NANOS = Duration.ofSeconds(4).toNanos();
 
     /**
-     * The initial minimum time between two changes of the announced problem. It doubles with each
-     * change, up to a maximum.
+     * The initial minimum interval between updates of the link's announced error message. The
+     * interval doubles with each update, up to a maximum.
      */
     private static final long MIN_GAP_NANOS = Duration.ofMillis(250).toNanos();
 
@@ -87,8 +91,9 @@ final class LinkState {
     }
 
     /**
-     * Records a failed poll. This never changes the link's state, because anyone on the network
-     * path can make a poll fail.
+     * Records why a poll has failed. A failure alone never marks the site as disconnected, because
+     * anyone on the network path can make a poll fail. Only a period without valid responses does
+     * that.
      */
     void failed(long nowNanos, PollFailure failure) {
         failedNanos.put(failure, nowNanos);

@@ -63,8 +63,9 @@ final class LocalAddresses {
                     .filter(it -> !it.isWithdrawn())
                     .map(HeldInstance::instance)
                     .filter(it -> it.site().isEmpty())
-                    // Skip instances that Eureka clients have registered with a token. Such a
-                    // client could otherwise suppress a remote instance by registering its address.
+                    // Skip instances that Eureka clients have registered with a token. A remote
+                    // instance is rejected if its address is in this set, so such a client could
+                    // block it by registering the same address.
                     .filter(it -> !Party.isToken(InstanceQuota.partyOf(it)))
                     .forEach(it -> addresses.addAll(of(it)));
         }

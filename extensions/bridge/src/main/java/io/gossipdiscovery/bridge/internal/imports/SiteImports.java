@@ -50,8 +50,8 @@ final class SiteImports {
     private List<String> withoutRoom = List.of();
     private List<String> withoutInstance = List.of();
 
-    // This field and the next three are the inputs of the last update, which is not repeated while
-    // they are unchanged.
+    // The next four fields remember the inputs of the last update, so that the work can be skipped
+    // if none of them has changed.
     private @Nullable InstanceGroups groups;
     private Set<String> addresses = Set.of();
     private @Nullable Catalog catalog;
@@ -129,8 +129,9 @@ final class SiteImports {
         for (Instance.Key key : gone) {
             repair.changed(key);
             if (sent.contains(key)) {
-                // The instance still exists but exceeds this node's quota. Drop only this node's
-                // copy, because another link node may have capacity for it.
+                // The remote site still has the instance, but it exceeds this node's quota. Stop
+                // announcing it without removing it cluster-wide, because another link node may
+                // have room for it.
                 node.held().release(key);
             } else {
                 node.held().withdraw(key);
@@ -252,8 +253,9 @@ final class SiteImports {
     }
 
     /**
-     * Adds a problem that names some services. The names are taken from the local settings, because
-     * the other site could send arbitrary text.
+     * Adds a message that consists of {@code words} followed by service names. Only services that
+     * the local settings request are named, because the other site could send arbitrary text as a
+     * name.
      */
     private void add(List<String> all, String words, List<String> services) {
         if (services.stream().anyMatch(wanted::contains)) {

@@ -56,8 +56,8 @@ final class SitePoller {
     private static final int SLOW_AFTER_POLLS = 3;
 
     /**
-     * How long to keep trying other link nodes of the remote site after one has reported that it
-     * cannot reach most of its instances.
+     * How long to look for a better source after a remote link node has reported that it cannot
+     * reach most instances of its own site. The site's other link nodes are polled in the meantime.
      */
     private static final long MINORITY_MILLIS = 400;
 
@@ -102,8 +102,9 @@ final class SitePoller {
     private long roundTripMillis;
 
     /**
-     * The time since which every response has had {@link PollResponse#isInMinority} set, or null if
-     * the last response did not.
+     * Since when the remote link nodes have been reporting that they cannot reach most of their
+     * site's instances ({@link PollResponse#isInMinority}). Null if the last response did not
+     * report that.
      */
     private @Nullable Long minoritySinceMillis;
 
@@ -126,7 +127,8 @@ final class SitePoller {
     /** Starts polling if necessary, and times out the polls that make no progress. */
     void tick(long nowNanos) {
         List.copyOf(open).forEach(it -> it.checkTimeout(nowNanos));
-        // No timer is set on the first tick, or if an earlier step ran out of memory.
+        // Start polling if nothing is scheduled. That is the case on the first tick, and after an
+        // OutOfMemoryError has interrupted the polling loop.
         if (timer == null) {
             pollNextAddress();
         }
@@ -250,8 +252,8 @@ final class SitePoller {
 
         @Override
         public void progressed() {
-            // Close the other polls. On a slow network, several copies of a large response would
-            // compete for bandwidth.
+            // A large response is arriving on this connection, so cancel the other polls. They
+            // would download the same data and compete for bandwidth.
             open.remove(connection);
             closeOpen();
             open.add(connection);
@@ -315,8 +317,9 @@ final class SitePoller {
         }
 
         /**
-         * Merges the changed instance groups of a response, and verifies the overall hash. If a
-         * collision of group hashes has hidden a change, this poll fails and the next response
+         * Applies the changes in a response to the known instances, and checks the result against
+         * the response's overall hash. A mismatch can occur if a changed group has kept its short
+         * hash by chance, and was therefore not sent. The poll then fails, and the next response
          * contains all groups.
          */
         private void take(PollResponse answer) throws PollFailure.Found {

@@ -65,8 +65,8 @@ public final class Ingress {
     }
 
     /**
-     * Returns the ingress instance for the given instances, with the attributes that all of them
-     * share.
+     * Builds one instance at the address of the ingress, which is exported in place of the given
+     * instances. It has only the version and the metadata that all of them have in common.
      *
      * @param site the name of this site
      */

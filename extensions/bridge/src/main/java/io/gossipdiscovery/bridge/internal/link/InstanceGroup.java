@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A group of encoded instances, which is the unit of transfer on a link. The importer keeps and
- * hashes the bytes as they came, so both sides agree even if it does not know a field or refuses an
- * instance. Immutable.
+ * A batch of encoded instances that is always sent to another site as a whole. The receiver stores
+ * and hashes the original bytes rather than the decoded instances. Both sites thus compute the same
+ * hash, even if the receiver skips an unknown field or rejects an instance. Immutable.
  */
 public final class InstanceGroup {
     static final InstanceGroup EMPTY = new InstanceGroup(new byte[0]);

@@ -16,8 +16,9 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
- * All instances that one site exports to another, divided into 64 groups. A short hash for each
- * group finds those that differ, and one long hash confirms that all are equal. Immutable.
+ * All instances that one site exports to another, divided into 64 groups so that only changed
+ * groups need to be sent. The sites compare a short hash of each group to find the changes, and a
+ * long hash of all groups to verify the result. Immutable.
  */
 public final class InstanceGroups {
     public static final int COUNT = 64;
@@ -80,7 +81,10 @@ public final class InstanceGroups {
         hash = Hash.of(hashes.toBytes());
     }
 
-    /** Sorts entries into groups. All exporters must pass them in the same order. */
+    /**
+     * Distributes encoded instances among the groups. The order of the list affects the hashes, so
+     * all link nodes of a site must use the same order.
+     */
     public static InstanceGroups of(List<Entry> entries) {
         List<MessageFields> groups = Stream.generate(MessageFields::new).limit(COUNT).toList();
         entries.forEach(it -> groups.get(it.group).bytes(it.bytes));

@@ -18,7 +18,8 @@ import javax.crypto.spec.SecretKeySpec;
  * Encrypts one kind of message in one direction with AES-256-GCM. Immutable and thread-safe.
  *
  * <p>The nonces are random, because the link nodes of a site share a key and keep no state. That is
- * safe for 2^32 messages (NIST SP 800-38D §8.3). Two idle link nodes need 68 years for them.
+ * safe for 2^32 messages (NIST SP 800-38D §8.3). Two idle link nodes would take 68 years to send
+ * that many.
  */
 public final class LinkCipher {
     private static final byte VERSION = 1;
@@ -89,8 +90,8 @@ public final class LinkCipher {
     }
 
     /**
-     * Returns whether a message's header names one of this cipher's secrets, in any direction. This
-     * is cheap, because nothing is decrypted.
+     * Returns whether the secret id in a message's header belongs to one of this cipher's secrets.
+     * The message is not decrypted, so this is cheap but does not authenticate it.
      */
     public boolean knowsSecretOf(byte[] message) {
         return message.length >= HEAD_BYTES
@@ -108,8 +109,9 @@ public final class LinkCipher {
     }
 
     /**
-     * Returns whether the bytes may be a link message rather than plain text, which never starts
-     * with a control character.
+     * Returns whether an HTTP body looks like an encrypted link message rather than text, such as
+     * an error page. A message starts with a small version number, which would be a control
+     * character in text.
      */
     public static boolean isMessage(byte[] bytes) {
         return bytes.length > 0 && bytes[0] > 0 && bytes[0] < '\t';

@@ -16,7 +16,10 @@ public final class LinkCounters {
         POLLS_ANSWERED,
         /** Polls sent by this node that failed for any reason. */
         POLLS_FAILED,
-        /** Answers with the status 200 that were altered, repeated or not valid. */
+        /**
+         * Responses with HTTP status 200 that were rejected as tampered with, replayed or
+         * malformed.
+         */
         ANSWERS_INVALID,
         /** Polls of other sites that got an answer. */
         REQUESTS_ANSWERED,

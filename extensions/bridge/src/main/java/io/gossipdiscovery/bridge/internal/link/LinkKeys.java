@@ -113,8 +113,8 @@ public final class LinkKeys {
     }
 
     /**
-     * Reads the file again. If it is wrong, or has a key of the cluster or of another link, keeps
-     * the old keys and warns once. Blocks.
+     * Reads the key file again, which blocks. If the file is invalid, or reuses a key of the
+     * cluster or of another link, the previous keys stay in use and one warning is logged.
      */
     public void reload(SecurityConfig cluster, List<LinkKeys> all) {
         try {

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The I/O of a link node, which the simulator replaces. No method blocks, and all results arrive on
- * the thread of the links.
+ * The network operations of a link node, as an interface so that tests can simulate them. No method
+ * blocks, and all callbacks run on the link node's single thread.
  */
 public interface LinkNetwork {
     /** Looks a host name up. The list is empty if that fails. */
@@ -24,7 +24,7 @@ public interface LinkNetwork {
     /** Returns a connection that opens with its first request. */
     Connection connection(String site, Target target);
 
-    /** One of the addresses behind the URL of a link. */
+    /** A configured URL of a remote site, with one of the addresses to which its host resolves. */
     record Target(URI url, InetSocketAddress address) {
         public boolean isSecure() {
             return url.getScheme().equals("https");
@@ -68,7 +68,9 @@ public interface LinkNetwork {
 
         void failed(PollFailure failure);
 
-        /** Reports that a large answer is arriving. */
+        /**
+         * Called while a large response is being received, to signal that data is still arriving.
+         */
         void progressed();
     }
 }

@@ -46,8 +46,11 @@ public enum PollFailure {
     }
 
     /**
-     * Creates a reason with the HTTP status and body that signal it. Both are part of the protocol
-     * and reveal no site name.
+     * Creates a failure reason.
+     *
+     * @param status the HTTP status with which the polled node reports this failure
+     * @param body the response body, which is part of the protocol and must not reveal a site name
+     * @param words the template of the message for operators
      */
     PollFailure(int status, String body, String words) {
         this.status = status;

@@ -26,7 +26,10 @@ public record PollRequest(
         InstanceGroups.Hash hash,
         List<Integer> groupHashes) {
 
-    /** Maximum number of wanted services. With the longest names, a poll has less than 64 kB. */
+    /**
+     * The maximum number of services in one request. It keeps the request below 64 kB, even if all
+     * names have the maximum length.
+     */
     public static final int MAX_SERVICES = 400;
 
     /** How long a long poll waits for a change before it gets a response without changes. */

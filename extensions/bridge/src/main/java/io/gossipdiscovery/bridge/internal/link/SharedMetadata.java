@@ -19,10 +19,11 @@ public final class SharedMetadata {
                             // Addresses and credentials that monitoring systems use.
                             "(management|prometheus|health|jmx)[._-].*",
                             "service-url|user|password|user[._-](name|password)",
-                            // Eureka's fields, whose VIP addresses could claim the names of other
-                            // services.
+                            // Eureka's fields. Their VIP addresses (service aliases) could attract
+                            // calls that are meant for other services.
                             "_eureka|@class",
-                            // Consul's tags, from which proxies make routes for any host
+                            // Consul and Traefik tags, which could make a proxy create routes for
+                            // any host name.
                             "tag\\.\\d+|traefik[._-].*",
                             // The load balancer weight, which could attract a larger share of the
                             // calls.

@@ -50,8 +50,8 @@ public record SiteSettings(
             List.of("site", "url", "key-file", "export", "import", "failover");
 
     /**
-     * Maximum number of services in the imports or the failover setting, so that both lists fit
-     * into one poll.
+     * The maximum length of each of a link's two service lists, {@code import} and {@code
+     * failover}. A poll carries both lists, so each gets half of its capacity.
      */
     private static final int MAX_SERVICES = PollRequest.MAX_SERVICES / 2;
 
@@ -202,7 +202,10 @@ public record SiteSettings(
         return services.stream().map(it -> it.toLowerCase(Locale.ROOT)).distinct().toList();
     }
 
-    /** Checks that the settings fit each other. */
+    /**
+     * Throws a {@link BridgeSettingException} if the settings are inconsistent, for example if
+     * services are exported without a listen address.
+     */
     private void check() {
         Optional<Ingress> ingress = address.map(Ingress::new);
         ingress.ifPresent(it -> it.check("service"));

@@ -54,9 +54,9 @@ public record StatusApi(
     }
 
     /**
-     * Answers a health check, which needs no token. The bridge reports healthy before it knows all
-     * Eureka clients, because a load balancer would otherwise withhold the heartbeats from which it
-     * learns of them.
+     * Answers a health check, which needs no token. A starting bridge reports itself healthy even
+     * before it knows all Eureka clients. It learns of them from their heartbeats, which a load
+     * balancer would not forward to an unhealthy bridge.
      */
     private Response health(boolean isLiveness) {
         Diagnostics diagnostics = context.node().diagnostics();

@@ -3,8 +3,9 @@ package io.gossipdiscovery.bridge.internal.readiness;
 import java.time.Duration;
 
 /**
- * The facts that decide whether a bridge may list the services. An incomplete list would replace a
- * client's complete one, whereas an error makes the client keep its list.
+ * The conditions that decide whether a starting bridge knows enough to serve its list of services.
+ * Until then it responds with an error, so that clients keep their cached list instead of replacing
+ * it with an incomplete one.
  *
  * @param isJoining whether the node is still learning the members
  * @param lacksPeers whether the node has seeds, but has not found its cluster through them

@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32;
 
-/** Collects the facts for {@link Readiness}. A bridge that is ready stays so. Thread-safe. */
+/**
+ * Tracks whether a starting bridge knows enough of the cluster to serve its list of services, by
+ * the rules in {@link Readiness}. Once the bridge is ready, it stays ready. Thread-safe.
+ */
 public final class ReadinessTracker {
     /**
      * The name of the cluster query with which a starting bridge checks that it knows all Eureka
@@ -156,7 +159,8 @@ public final class ReadinessTracker {
     }
 
     private Readiness facts() {
-        // Read this flag first, so that the other facts are at least as recent.
+        // Read isJoining before the members. In the opposite order, the join could finish in
+        // between, and an incomplete member list would be taken as complete.
         boolean isJoining = node.diagnostics().isJoining();
         List<Member> live = node.members().stream().filter(it -> it.status().isLive()).toList();
         if (!isJoining && live.size() == 1 && ClusterNode.of(node).hasOtherSeeds()) {

@@ -25,15 +25,19 @@ import java.util.function.Consumer;
 public final class ClientPortMonitor {
     private static final long INTERVAL_MILLIS = 1000;
 
-    /** With more clients than this, those that keep a connection open are probed less often. */
+    /**
+     * The target rate of routine probes. If there are too many clients to probe each once a second,
+     * clients with an open connection to the bridge are probed less often.
+     */
     private static final int PROBES_PER_SECOND = 500;
 
     /** Maximum number of probes at a time. Others wait. */
     private static final int MAX_RUNNING = 256;
 
     /**
-     * The delays within a series of quick probes. Several are needed, because a process that was
-     * just killed may still accept the first one.
+     * The delays between the probes of a client that must be checked urgently, for example because
+     * its connection has closed. One probe is not enough, because the port of a process that was
+     * just killed may still accept it.
      */
     private static final long[] SERIES_MILLIS = {0, 50, 150};
 

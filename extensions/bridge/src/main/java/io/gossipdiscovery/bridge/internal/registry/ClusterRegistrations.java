@@ -50,8 +50,9 @@ public final class ClusterRegistrations {
     }
 
     /**
-     * Returns the instances that this node announces for other processes, plus the Eureka clients
-     * of other bridges, which it may have to take over.
+     * Returns the instances that count against this node's quota: those that it announces for other
+     * processes, and the Eureka clients of other bridges. The latter count because this node takes
+     * them over if their bridge stops.
      */
     public static Collection<Instance> withClients(ClusterNode node) {
         Map<Instance.Key, Instance> all = new HashMap<>();
@@ -148,7 +149,9 @@ public final class ClusterRegistrations {
         return overdue > 1 && 100 * overdue > (long) MAX_OVERDUE_PERCENT * leases.size();
     }
 
-    /** Returns the clients to which another bridge cannot connect. */
+    /**
+     * Returns the instances of the Eureka clients that another bridge has reported as unreachable.
+     */
     List<Instance> unreachableForOthers() {
         return node.members().stream()
                 .filter(it -> it.isVisible() && !it.id().equals(node.self()))

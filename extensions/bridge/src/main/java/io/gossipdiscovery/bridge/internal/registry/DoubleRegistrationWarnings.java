@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Warns if an application is registered through both Eureka and gossip, and the gossip
- * registration, which takes precedence, lacks a VIP, metadata or a status. Not thread-safe.
+ * Warns about differences for an application that registers through both Eureka and gossip. Callers
+ * see only the gossip registration, so a VIP address, metadata or a status that is set only in
+ * Eureka has no effect. Not thread-safe.
  */
 public final class DoubleRegistrationWarnings {
     /** Maximum number of warnings. Further cases are not logged. */

@@ -61,9 +61,11 @@ public enum EurekaField {
     }
 
     /**
-     * Returns the default value of this field, which does not need to be stored.
+     * Returns the default value of this field for an instance. Fields that have their default value
+     * are not stored.
      *
-     * @param earlier has the fields that are declared before this one
+     * @param earlier the values of the preceding enum constants, from which some defaults are
+     *     derived
      */
     String usual(Instance instance, Map<EurekaField, String> earlier) {
         String health = earlier.getOrDefault(HEALTH_URL, "");
@@ -124,8 +126,10 @@ public enum EurekaField {
     }
 
     /**
-     * Returns whether the host in a field value, if there is one, is acceptable to the node at the
-     * given address. A loopback host, for example, is refused by a node on the network.
+     * Returns whether a value of this field is free of forbidden hosts. For example, a URL must not
+     * point to loopback if the node gossips over the network.
+     *
+     * @param node the address of the local node
      */
     boolean allows(String value, Address node) {
         if (this == IP) {

@@ -136,7 +136,7 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
         return fields.getOrDefault(field, "");
     }
 
-    /** Returns a field, or another text if the field is empty. */
+    /** Returns the value of a field, or {@code fallback} if the value is empty. */
     public String getOr(EurekaField field, String fallback) {
         return get(field).isEmpty() ? fallback : get(field);
     }
@@ -170,7 +170,10 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
         return instance.status() == InstanceStatus.UNKNOWN || known != 0 && dirty > known;
     }
 
-    /** Returns the names by which Eureka's clients find the instance. */
+    /**
+     * Returns the instance's VIP addresses, which are the aliases by which Eureka clients look it
+     * up.
+     */
     public List<String> vips() {
         return Stream.concat(vips(EurekaField.VIP).stream(), vips(EurekaField.SECURE_VIP).stream())
                 .toList();

@@ -83,7 +83,7 @@ public final class HostNameCache implements AutoCloseable {
         return NetUtil.createInetAddressFromIpAddressString(text);
     }
 
-    /** Returns a number that grows when a name gets another address. */
+    /** Returns a counter that increases whenever a host name resolves to a new address. */
     public long version() {
         return version.get();
     }

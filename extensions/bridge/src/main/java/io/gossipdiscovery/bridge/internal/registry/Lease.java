@@ -48,8 +48,9 @@ public final class Lease {
     @Nullable Holding holding;
 
     /**
-     * Whether the instance stays unlisted until the client makes contact or a probe succeeds. The
-     * lease is kept, so that a status override survives a restart of the client.
+     * Whether the instance is hidden from the cluster until its Eureka client makes contact or a
+     * probe of its port succeeds. The lease is kept rather than deleted, so that a status set by an
+     * operator survives a restart of the client.
      */
     boolean isDormant;
 
@@ -68,7 +69,9 @@ public final class Lease {
     private long durationSeconds;
     private long endSeconds;
 
-    /** Self-preservation keeps the lease from running out before this time. */
+    /**
+     * The time until which the lease cannot expire, even without heartbeats. See {@link #preserve}.
+     */
     private long preservedSeconds;
 
     /**
@@ -103,8 +106,8 @@ public final class Lease {
 
     void update(EurekaRegistration registration, Instance next) {
         if (!gossipId(next).equals(gossipId(packed))) {
-            // This registration comes from a new process, so forget that the previous one was a
-            // member.
+            // A different gossip id means that the application has restarted. The old process may
+            // have run a gossip node, but that says nothing about the new process.
             memberSeconds = null;
         }
         packed = next;
@@ -117,20 +120,23 @@ public final class Lease {
         port.heard();
         isDormant = false;
         if (memberSeconds != null && now - memberSeconds > STOP_SECONDS) {
-            // The client is still running although its node is gone, so stop treating it as a
-            // member.
+            // The application's gossip node has been gone for a while, but Eureka heartbeats still
+            // arrive. Treat the application as a plain Eureka client from now on.
             memberSeconds = null;
         }
     }
 
-    /** Extends the lease, so that a client of another server has time to switch to this bridge. */
+    /**
+     * Extends the lease without a heartbeat. A client that still sends its heartbeats to another
+     * bridge or Eureka server thus has time to switch to this bridge.
+     */
     void extend(long now) {
         endSeconds = now + Math.max(durationSeconds, GRACE_SECONDS);
     }
 
     /**
-     * Extends an overdue lease by another lease duration, so that the client has time to renew it
-     * after the fault ends.
+     * Keeps the lease from expiring for one more lease duration. This is used while missing
+     * heartbeats are probably not the client's fault, for example during a network outage.
      */
     void preserve(long now) {
         preservedSeconds = now + durationSeconds;
@@ -220,8 +226,8 @@ public final class Lease {
     }
 
     /**
-     * Returns whether another instance has the same address. The IP address is compared too,
-     * because instances behind a proxy share its host name.
+     * Returns whether another instance has the same host name, port and IP address. Host name and
+     * port are not enough, because all instances behind a proxy may register those of the proxy.
      */
     boolean hasAddressOf(Instance other) {
         return other.port() == packed.port()

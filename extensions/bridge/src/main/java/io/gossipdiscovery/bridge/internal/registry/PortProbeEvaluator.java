@@ -26,7 +26,10 @@ final class PortProbeEvaluator {
     private final Collection<Lease> leases;
     private final Consumer<Lease> probeNow;
 
-    /** The number of times that a port has begun to fail. */
+    /**
+     * Counts how often any client's port has started to fail. Each successful probe is stamped with
+     * this value, which shows whether it came after the latest new failure.
+     */
     private long newFailures;
 
     private boolean hasOpenCases;
@@ -82,8 +85,9 @@ final class PortProbeEvaluator {
         // just as its port began to refuse is not counted, because it has really stopped.
         int unexplained = (int) failing.stream().filter(it -> !it.port.hasDisconnected()).count();
         int unknown = Math.max(0, Math.min(WITNESSES, working) - reached);
-        // A single failure is accepted without a working port to compare with, unless ports that
-        // were never reachable suggest a firewall.
+        // Trust the failures if at least as many other ports have been reached since, which shows
+        // that the bridge's network works. A lone failure needs no such proof, unless some ports
+        // have never been reachable, which suggests a firewall.
         boolean isCredible = unexplained + unknown <= Math.max(hasUnreached ? 0 : 1, reached);
         suspectsItself = unexplained > Math.max(1, working);
 
@@ -98,8 +102,9 @@ final class PortProbeEvaluator {
                 it.port.verdict = evidence;
                 judged.add(it);
             } else if (suspectsItself || !isCredible && unknown == 0) {
-                // Discard the failure. Otherwise, it would be confirmed as soon as the first other
-                // port recovers.
+                // The bridge's own network is probably at fault, so reset this port's failure
+                // count. Otherwise, the client would be declared unreachable as soon as other ports
+                // recover.
                 it.port.excuse();
             }
         }

@@ -32,16 +32,17 @@ final class PortState {
     Verdict verdict = Verdict.NONE;
 
     /**
-     * The value of the evaluator's failure counter when this port last accepted a connection. It
-     * shows whether the port has worked since another one began to fail.
+     * The value of {@code PortProbeEvaluator.newFailures} at the last successful probe of this
+     * port. If the two are still equal, the bridge has reached this port since another port last
+     * started to fail.
      */
     long acceptedAfter;
 
     private boolean hasWorked;
 
     /**
-     * Whether failed probes count even though none has succeeded yet. This is reset when the client
-     * makes contact.
+     * Whether the port should already be open, so that failed probes count even before the first
+     * successful probe. Set by {@link #expectOpen}, and cleared by the client's next heartbeat.
      */
     private boolean isExpectedOpen;
 
@@ -71,7 +72,8 @@ final class PortState {
     }
 
     /**
-     * Returns whether the client closed its connection to the bridge as its port began to refuse.
+     * Returns whether the client's connection to the bridge closed at about the time that its port
+     * began to refuse connections. That indicates a stopped process rather than a firewall.
      */
     boolean hasDisconnected() {
         return failure == Result.REFUSED
@@ -79,7 +81,10 @@ final class PortState {
                 && Math.abs(disconnectedNanos - failingSinceNanos) < SAME_MOMENT_NANOS;
     }
 
-    /** Returns the verdict that the probes of this port alone would give. */
+    /**
+     * Returns the failure that this port's probes indicate, if any, without considering whether the
+     * bridge's own network is at fault.
+     */
     Verdict evidence() {
         if (failure == Result.REFUSED && failures > 0) {
             return Verdict.REFUSED;
@@ -88,8 +93,8 @@ final class PortState {
     }
 
     /**
-     * Records that the client was taken over from a stopped bridge. It is not just starting, so its
-     * port should already be open.
+     * Makes failed probes count even before a probe has succeeded. This is for a client taken over
+     * from a stopped bridge, which has been running for a while and should have its port open.
      */
     void expectOpen() {
         isExpectedOpen = true;
@@ -99,8 +104,9 @@ final class PortState {
         hasWorked = true;
         failure = null;
         failures = 0;
-        // A successful probe clears only a timeout. After a refused connection, another process may
-        // have taken the port, so the client itself must make contact.
+        // A port that had only timed out is considered healthy again. A port that had refused
+        // connections may now belong to another process, so that verdict stays until the client
+        // sends a heartbeat.
         if (verdict == Verdict.SILENT) {
             verdict = Verdict.NONE;
         }
@@ -114,7 +120,9 @@ final class PortState {
         }
     }
 
-    /** Forgets the failures so far, because a fault of the bridge explains them. */
+    /**
+     * Resets the count of failed probes. Called if the bridge's own network is their likely cause.
+     */
     void excuse() {
         failures = 0;
     }

@@ -74,7 +74,10 @@ public final class Registry {
 
     private final PortProbeEvaluator probeEvaluator;
 
-    /** Whether self-preservation keeps leases from expiring. */
+    /**
+     * Whether lease expiry is suspended because so many heartbeats are missing that the network is
+     * probably at fault. Eureka calls this self-preservation.
+     */
     private boolean isPreserving;
 
     /**
@@ -134,16 +137,16 @@ public final class Registry {
         if (known == null || known.isOutdated(dirty)) {
             return null;
         }
-        // Also check another bridge's version of the registration, which may differ after a network
-        // partition.
+        // After a network partition, another bridge may have an older version of the registration.
+        // Make the client register again in that case too.
         Instance theirs = cluster.heldByOthers(key);
         if (theirs != null && EurekaRegistration.unpack(theirs).isOutdated(dirty)) {
             return null;
         }
         Lease lease = leases.containsKey(key) ? leases.get(key) : put(known);
         if (lease.isDormant) {
-            // Check the quota again, because other instances may have used it up while this one was
-            // not listed.
+            // The heartbeat brings a hidden instance back into the catalog. Check the quota first,
+            // because other instances may have used it up in the meantime.
             requireRoom(known);
         }
         heard(lease);
@@ -195,8 +198,8 @@ public final class Registry {
             heard(lease);
             replaceOthersAtAddress(lease);
         } else if (old != null && old.port.verdict != Verdict.NONE) {
-            // Unlike a heartbeat, an entry copied from a Eureka server does not override a failed
-            // probe.
+            // Probes have shown that the client's port is unreachable. Do not treat the entry from
+            // the Eureka server as a heartbeat, which would clear that result.
             lease = old;
         } else {
             lease = renew(listed.key(), 0);
@@ -309,8 +312,9 @@ public final class Registry {
             Instance theirs = entry.instance();
             if (entry.isOrphan()) {
                 if (isDoubted(entry)) {
-                    // The stopped bridge considered this instance expired or unreachable, so do not
-                    // take it over. Each node checks its port until the client makes contact again.
+                    // The bridge that announced this instance has stopped, and had already marked
+                    // it as expired or unreachable. Do not take the instance over. Each node checks
+                    // the instance's port itself until the client contacts a bridge again.
                     continue;
                 }
                 Lease lease = leases.get(theirs.key());
@@ -335,7 +339,10 @@ public final class Registry {
         return holding == Holding.EXPIRED || holding == Holding.UNREACHABLE;
     }
 
-    /** Probes a client to which another bridge cannot connect, and takes it over if that works. */
+    /**
+     * Probes a Eureka client that another bridge has reported as unreachable. If the probe
+     * succeeds, this bridge announces the instance itself.
+     */
     private void giveSecondOpinion(Instance theirs) {
         Lease lease = leases.get(theirs.key());
         if (lease != null) {
@@ -359,12 +366,13 @@ public final class Registry {
                 continue;
             }
             if (hasDeadHolder && lease.port.verdict == Verdict.NONE) {
-                // Extend the lease, because the client may have sent its heartbeats to the bridge
-                // that failed.
+                // Another bridge has failed, and the client may have been sending its heartbeats
+                // there. Give the client time to switch to this bridge.
                 lease.extend(clock.seconds());
             }
-            // Do not let a lease expire while it is being renewed at another bridge. The expired
-            // copy would take effect as soon as that bridge stops.
+            // Keep the lease from expiring during self-preservation, or while the client sends its
+            // heartbeats to another bridge. If that bridge stopped, the cluster would otherwise be
+            // left with this bridge's report that a healthy client has expired.
             if (lease.holding == Holding.OVERDUE
                             && cluster.isRenewedElsewhere(lease.instance().key())
                     || isPreserving && lease.isListed() && !lease.isExpired()) {
@@ -396,8 +404,9 @@ public final class Registry {
     }
 
     /**
-     * Returns whether a lease should be removed. Expiry alone is enough only if the bridge has no
-     * other way to check the client.
+     * Returns whether a lease has expired and can be removed. An instance that this bridge
+     * announces is kept despite expiry if probes have reached its port, or if a bridge still
+     * considers it alive.
      */
     private boolean hasEnded(Lease lease) {
         long now = clock.seconds();
@@ -421,8 +430,9 @@ public final class Registry {
     }
 
     /**
-     * Announces a lease's new state after a timeout or a probe, unless another bridge has a newer
-     * registration.
+     * Tells the cluster if missed heartbeats or a probe have changed the state of a lease. If
+     * another bridge has changed the registration in the meantime, this bridge drops its own
+     * version instead.
      */
     private void follow(Lease lease) {
         if (lease.holding == lease.wanted(clock.seconds()) || !isCurrent(lease)) {
@@ -543,7 +553,8 @@ public final class Registry {
         Lease lease = newLease(registration, packed);
         if (cluster.isAlsoMember(lease) || cluster.wasMember(lease)) {
             lease.seenAsMember(clock.seconds());
-            // Withdraw the instance of an earlier process that had the same id.
+            // This application is listed through its own gossip node. Remove any Eureka
+            // registration with the same id that an earlier process has left in the cluster.
             node.held().withdraw(packed.key());
         }
         apply(lease);

@@ -72,8 +72,9 @@ public final class SocketConnector implements ClientPortMonitor.Connector {
     }
 
     /**
-     * Classifies a failed connection. Netty's timeout exception needs special care, because it
-     * extends the one for a refused connection.
+     * Converts the exception of a failed connection to a probe result. Netty's {@code
+     * ConnectTimeoutException} extends {@code ConnectException}, and must not be mistaken for a
+     * refused connection.
      */
     static Result failure(Throwable cause) {
         return cause instanceof ConnectTimeoutException ? Result.NO_REPLY : Result.ofFailure(cause);

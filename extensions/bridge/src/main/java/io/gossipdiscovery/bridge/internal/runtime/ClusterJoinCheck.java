@@ -3,10 +3,10 @@ package io.gossipdiscovery.bridge.internal.runtime;
 import io.gossipdiscovery.GossipDiscovery;
 
 /**
- * Decides whether a bridge has found its cluster, and may therefore answer that a service does not
- * exist. While a seed is missing and no application has been seen, the bridge may know only other
- * bridges. It then answers queries for unknown services with an error, so that clients keep their
- * cached addresses. Thread-safe.
+ * Decides whether a bridge has found its cluster, and can therefore be sure that an unknown service
+ * does not exist. That is assumed once no seed is missing, or once a peer with instances has been
+ * seen. Until then, queries for unknown services get an error, so that clients keep their cached
+ * addresses. Thread-safe.
  */
 public final class ClusterJoinCheck {
 
@@ -15,7 +15,8 @@ public final class ClusterJoinCheck {
 
     public ClusterJoinCheck(GossipDiscovery node) {
         this.node = node;
-        // Skip the check on loopback, where most of the default seed ports are always unused.
+        // A node on loopback counts as joined at once. Its default seeds are a range of local
+        // ports, most of which are unused, so some seeds would always be missing.
         isOver = node.self().address().isLoopback();
     }
 

@@ -5,7 +5,10 @@ import io.gossipdiscovery.internal.shared.LruMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A token bucket for each client address. It has no clock and is not thread-safe. */
+/**
+ * A rate limiter with a token bucket for each client address. The caller supplies the time. Not
+ * thread-safe.
+ */
 public final class RateLimit {
 
     /** The maximum number of addresses. At the limit, the least recently used one is forgotten. */
@@ -33,8 +36,8 @@ public final class RateLimit {
     }
 
     public void spend(Object address, long units, long nowNanos) {
-        // The cost is capped, so that one large value, such as a pause of the process, does not
-        // keep a client over its limit for long.
+        // Charge at most one full bucket. Otherwise, one outlier, such as a processing time that
+        // includes a GC pause, would lock the client out for a long time.
         long cost = Math.min(burstNanos, (long) (units * nanosPerUnit));
         fullNanos.put(address, nowNanos + debtNanos(address, nowNanos) + cost);
     }

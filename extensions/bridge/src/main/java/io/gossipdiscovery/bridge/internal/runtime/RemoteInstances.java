@@ -21,7 +21,11 @@ public final class RemoteInstances {
         return names;
     }
 
-    /** Returns an instance with the id and the metadata of its {@link ClientView}. */
+    /**
+     * Returns an instance as the bridge's clients should see it. An instance of another site gets
+     * the id and metadata from {@link ClientView}, which identify that site. A local instance is
+     * returned unchanged.
+     */
     public static Instance shown(String askedName, Instance instance) {
         if (instance.site().isEmpty()) {
             return instance;

@@ -15,7 +15,10 @@ public interface Scheduler {
     /** Returns the time of the wall clock, which is only shown to people. */
     Instant now();
 
-    /** Runs a task later, unless the result is closed first or the thread is shutting down. */
+    /**
+     * Runs a task after a delay, unless the thread is shutting down. Closing the returned
+     * subscription cancels the task.
+     */
     Subscription schedule(long millis, Runnable task);
 
     /** Returns the scheduler of an event loop. */

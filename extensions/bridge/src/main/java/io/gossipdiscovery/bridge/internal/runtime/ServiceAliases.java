@@ -14,9 +14,10 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Tracks the aliases of services, which are Consul tags or Eureka VIP addresses. An instance of
- * another site inherits the aliases that all local instances share, even after the last of them has
- * stopped. Not thread-safe.
+ * Remembers the Consul tags or Eureka VIP addresses that all local instances of a service have in
+ * common. Instances from other sites inherit these aliases, so clients that look the service up by
+ * an alias can fail over too. The aliases are kept after the last local instance has stopped. Not
+ * thread-safe.
  */
 public final class ServiceAliases {
     /**

@@ -72,7 +72,8 @@ final class ExplainCommand extends ClusterCommand {
         if (member.isPresent()) {
             return explain(cluster, view, member.get());
         }
-        // Another site may use the same ids and addresses, so its instances come last.
+        // Search the instances of other sites last. They may have the same ids and addresses as
+        // local instances, which take precedence.
         Optional<CatalogEntry> imported = view.findImport(subject);
         if (imported.isPresent()) {
             return explain(view.catalog(), imported.get());
@@ -178,7 +179,10 @@ final class ExplainCommand extends ClusterCommand {
         return new Answer(Set.of("alive").containsAll(nodesByStatus.keySet()), table.data(), text);
     }
 
-    /** Returns the longest history as text, with the node that it is from. */
+    /**
+     * Picks the node that has reported the most events about a member, and returns its address and
+     * those events as output lines. Returns empty if no node has reported any.
+     */
     private static Optional<List<String>> longestHistory(
             Map<Address, Optional<MemberDetails>> reports) {
         return reports.entrySet().stream()

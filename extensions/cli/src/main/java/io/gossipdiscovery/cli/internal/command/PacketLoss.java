@@ -24,8 +24,9 @@ final class PacketLoss {
     record Pair(String from, String to) {}
 
     /**
-     * One entry for each sender and receiver with packet loss. An entry lists that pair of nodes,
-     * followed by its generalizations to subnets and to all nodes.
+     * The paths on which packets were lost. Each inner list describes one path in several ways:
+     * first as a pair of nodes, and then with the sender or receiver widened to its subnet or to
+     * all nodes.
      */
     private final List<List<Pair>> lost = new ArrayList<>();
 
@@ -91,8 +92,9 @@ final class PacketLoss {
     }
 
     /**
-     * Returns the completely blocked pair of groups, such as two subnets, that explains the most
-     * losses. Falls back to the pair of individual nodes.
+     * Chooses how to summarize a failing path: by its two nodes, or more broadly, for example by
+     * their subnets. Among the given pairs between which no packets get through, it returns the
+     * pair that covers the most losses, or else the two nodes.
      */
     private Pair largestBlocked(List<Pair> groups) {
         return groups.stream()

@@ -30,7 +30,10 @@ final class ReachCommand extends ClusterCommand {
     /** Time for packets to arrive, and for nodes to repeat a ping that was lost by chance. */
     private static final long PAUSE_MILLIS = 1_000;
 
-    /** The times in two reports can differ by this much, because reports take time to arrive. */
+    /**
+     * The margin of error when one node's send time is compared with another node's receive time.
+     * Both times are inexact, because the nodes' reports take a while to reach this command.
+     */
     private static final long TOLERANCE_NANOS = Duration.ofSeconds(3).toNanos();
 
     private static final long NEVER = Long.MIN_VALUE / 2;

@@ -21,7 +21,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
-/** Answers "why does nobody reach this service?" from what each node would call. */
+/**
+ * Explains why a service does or does not get calls, by comparing the instances that each node
+ * would call.
+ */
 final class ServiceExplanation {
     private final String service;
     private final ClusterView view;

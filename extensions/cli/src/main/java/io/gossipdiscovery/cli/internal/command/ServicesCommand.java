@@ -36,7 +36,10 @@ final class ServicesCommand extends ClusterCommand {
     /** Maximum number of recently stopped instances that are listed for a service. */
     private static final int MAX_ENDED = 5;
 
-    /** The problems that make the list of all services incomplete or doubtful. */
+    /**
+     * The kinds of cluster problem that are printed with the list of services, because they mean
+     * that the list may be incomplete or out of date.
+     */
     private static final Set<ProblemKind> PROBLEMS =
             Set.of(
                     ProblemKind.LAST_RESORT,

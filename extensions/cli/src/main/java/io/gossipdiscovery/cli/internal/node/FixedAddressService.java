@@ -26,9 +26,9 @@ import java.util.regex.Pattern;
 final class FixedAddressService {
 
     /**
-     * For how many failed probes a service on another machine is announced as unreachable before
-     * the agent drops it. The agent's own network may be at fault, and the announcement makes each
-     * node check the service itself.
+     * The number of failed probes during which the agent still announces a service on another
+     * machine, marked as unreachable, before dropping it. The mark makes each node check the
+     * service itself, in case only the agent's network is at fault.
      */
     private static final int DOUBTED_PROBES = 2;
 
@@ -54,8 +54,9 @@ final class FixedAddressService {
     }
 
     /**
-     * Creates a service that also announces its minimum number of instances, which is looked up in
-     * the map by lower-case name.
+     * Parses a {@code --service} option without announcing the service yet.
+     *
+     * @param minInstances the values of {@code --min-instances}, keyed by lower-case service name
      */
     FixedAddressService(GossipDiscovery node, String option, Map<String, Integer> minInstances) {
         Matcher parts = OPTION.matcher(option.toLowerCase(Locale.ROOT));
@@ -80,7 +81,7 @@ final class FixedAddressService {
         Map<String, String> metadata =
                 new HashMap<>(SiteOptions.minInstances(minInstances.get(parts.group(1))));
         if (holding == Holding.BESIDE) {
-            // Copy the node's labels, which contain the zone.
+            // The service runs on this machine, so it inherits the node's labels, such as the zone.
             metadata.putAll(NodeAccess.inspect(node).config().labels());
         }
         instance = Instance.of(parts.group(1), id, host, port).withMetadata(metadata);
@@ -128,8 +129,8 @@ final class FixedAddressService {
 
     private void hold() {
         doubts = 0;
-        // Do not override another agent's different version of the instance, or the two would keep
-        // replacing each other's.
+        // Announce the instance, unless another agent already announces it with different
+        // attributes. The two agents would otherwise keep overwriting each other.
         if (listed().filter(it -> !it.isOrphan() && !isEqual(it)).isEmpty()) {
             node.held().hold(instance, holding);
         }

@@ -15,7 +15,7 @@ final class HeapShrinker {
 
     private HeapShrinker() {}
 
-    /** Looks at the heap once a second, until the process ends. */
+    /** Starts checking once a second whether the heap should be shrunk, until the process exits. */
     static void keep() {
         Executors.newSingleThreadScheduledExecutor(
                         task -> {

@@ -26,7 +26,10 @@ final class HttpHealthCheck {
      */
     static final int ANSWER_MILLIS = 10_000;
 
-    /** Bytes of an answer that are read, so that the program can finish writing it. */
+    /**
+     * The maximum number of response bytes to read. The body is not needed, but reading it lets the
+     * checked program finish its response.
+     */
     private static final int MAX_BODY_BYTES = 64 * 1024;
 
     private final URI uri;

@@ -94,7 +94,7 @@ final class NodeOptions {
         }
     }
 
-    /** Tells the other nodes that this one leaves, and closes it. */
+    /** Announces to the cluster that the node is leaving, and then closes the node. */
     static void leave(GossipDiscovery node) {
         try (node) {
             node.leave(GRACE)

@@ -137,8 +137,9 @@ final class ProgramRegistration {
     }
 
     /**
-     * Returns whether the program listens only on loopback. The external address is probed last,
-     * because the program may have just started to listen.
+     * Returns whether the program accepts connections on loopback but refuses them at its external
+     * address. Loopback is probed first. In the opposite order, a program that opens its port
+     * between the two probes would be reported by mistake.
      */
     private boolean listensOnlyOnLoopback() {
         return Stream.of("127.0.0.1", "::1")

@@ -15,7 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * Runs a program, and passes signals on to it. Drains its instance before a signal that stops it.
+ * Runs the child program of {@code gossip run}, and forwards signals to it. Before a stop signal is
+ * forwarded, the program's instance is drained so that callers move to other instances.
  */
 final class ProgramRunner {
     private static final Logger log = LoggerFactory.getLogger(ProgramRunner.class);
@@ -46,7 +47,7 @@ final class ProgramRunner {
      */
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
 
-    /** The processes that the program has started, as of the last second. */
+    /** The processes that the program has started. The set is updated once a second. */
     private final Set<ProcessHandle> descendants = new HashSet<>();
 
     private State state = State.RUNNING;

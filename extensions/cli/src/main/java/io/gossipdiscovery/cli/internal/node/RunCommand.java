@@ -227,7 +227,7 @@ public final class RunCommand implements Callable<Integer> {
 
     private Instance instance(GossipDiscovery node) {
         Map<String, String> all =
-                // the labels contain the zone
+                // Start with the node's labels, so that the instance inherits its zone.
                 new HashMap<>(NodeAccess.inspect(node).config().labels());
         all.putAll(metadata);
         all.putAll(SiteOptions.minInstances(minInstances));

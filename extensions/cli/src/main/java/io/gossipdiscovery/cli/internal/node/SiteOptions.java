@@ -77,7 +77,8 @@ final class SiteOptions {
         site.put("tls-trust", file);
     }
 
-    // picocli calls the next methods for each use of the option, with all values so far.
+    // picocli calls each of the following methods whenever its option occurs. The list contains all
+    // values of that option so far, so only the last element is new.
 
     @Option(
             names = "--link",
@@ -150,7 +151,10 @@ final class SiteOptions {
                 : Optional.empty();
     }
 
-    /** Returns the metadata for {@code --min-instances}, or throws if the number is wrong. */
+    /**
+     * Converts the value of {@code --min-instances} to an instance metadata entry. Returns an empty
+     * map for null, and throws if the number is out of range.
+     */
     static Map<String, String> minInstances(@Nullable Integer number) {
         if (number != null && (number < 1 || number > 1000)) {
             throw new IllegalArgumentException("--min-instances must be 1 to 1000.");
@@ -158,7 +162,7 @@ final class SiteOptions {
         return number == null ? Map.of() : Map.of(Site.MIN_INSTANCES, number.toString());
     }
 
-    /** Returns the option for a setting of the links. */
+    /** Returns the command line option that corresponds to a site or link setting. */
     static String option(String setting) {
         return switch (setting) {
             case "name" -> "--site";

@@ -26,8 +26,8 @@ final class LaterInterceptors {
             Object execution = read(read(call, "clientHttpRequestData"), "execution");
             Field position = field(execution, "iterator");
             Iterator<?> later = (Iterator<?>) position.get(execution);
-            // Write the field once now, so that missing access rights are detected before anything
-            // has changed.
+            // Write the same value back, to test that the field is writable before the next lines
+            // consume the iterator.
             position.set(execution, later);
             List<Object> interceptors = new ArrayList<>();
             later.forEachRemaining(interceptors::add);
