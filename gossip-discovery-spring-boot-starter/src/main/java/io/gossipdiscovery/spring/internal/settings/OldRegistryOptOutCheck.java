@@ -79,7 +79,7 @@ public enum OldRegistryOptOutCheck {
      */
     public void check(Environment environment, BindConfig bind) {
         Binder binder = Binder.get(environment);
-        if (!value(binder, gossipProperty).isEmpty()) {
+        if (!value(binder, gossipProperty).isEmpty() || TestIsolation.isIsolated(environment)) {
             return;
         }
         properties.stream()

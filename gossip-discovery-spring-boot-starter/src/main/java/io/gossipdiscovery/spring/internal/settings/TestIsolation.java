@@ -12,6 +12,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
 
@@ -31,6 +32,7 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     static final String SPRING_BOOT_TEST =
             "org.springframework.boot.test.context.SpringBootTestContextBootstrapper";
 
+    private static final String ISOLATING_SOURCE = "gossipDiscoveryTestIsolation";
     private static final String CLUSTER = PREFIX + ".cluster";
     private static final String SEEDS = PREFIX + ".seeds";
     private static final String SERVICE_NAME = PREFIX + ".service-name";
@@ -87,7 +89,7 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
             settings.put(SEEDS, "");
             settings.put(PREFIX + ".join.required", false);
             settings.put(PREFIX + ".join.timeout", "0s");
-            sources.addFirst(new MapPropertySource("gossipDiscoveryTestIsolation", settings));
+            sources.addFirst(new MapPropertySource(ISOLATING_SOURCE, settings));
         } else if (!isSet(environment, SEEDS)) {
             Map<String, Object> defaults = Map.of(SEEDS, "", BIND_PORT, 0);
             sources.addLast(new MapPropertySource("gossipDiscoveryTestDefaults", defaults));
@@ -106,6 +108,12 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
                 Bindable.of(String.class),
                 new BoundPropertiesTrackingBindHandler(found::add));
         return found.stream().anyMatch(it -> !isFromConfigurationFile(it));
+    }
+
+    /** Returns whether the environment belongs to a test that was given its own cluster. */
+    static boolean isIsolated(Environment environment) {
+        return environment instanceof ConfigurableEnvironment configurable
+                && configurable.getPropertySources().contains(ISOLATING_SOURCE);
     }
 
     private static boolean isFromConfigurationFile(ConfigurationProperty property) {

@@ -146,6 +146,16 @@ class OldRegistryOptOutCheckTest {
                 .contains(ENABLED + "=false", ENABLED + "=true");
     }
 
+    @Test
+    void aTestInItsOwnClusterGetsNoWarning(CapturedOutput output) {
+        new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(GossipDiscoveryAutoConfiguration.class))
+                .withPropertyValues("eureka.client.enabled=false")
+                .run(context -> assertThat(context).hasSingleBean(GossipNode.class));
+
+        assertThat(output).doesNotContain("eureka.client.enabled is false");
+    }
+
     private static void assertAsksFor(String matching, AssertableApplicationContext context) {
         assertThat(context).hasFailed();
         assertThat(NestedExceptionUtils.getMostSpecificCause(context.getStartupFailure()))
