@@ -162,7 +162,8 @@ final class SimulatedCell {
     }
 
     private void report(int cell, SiteLink.State state) {
-        Instant since = Instant.parse("2026-01-01T00:00:00Z").plus(cluster.now());
+        // The wire format carries whole milliseconds, and the simulator compares what arrives.
+        Instant since = Instant.parse("2026-01-01T00:00:00Z").plusMillis(cluster.now().toMillis());
         String problem = state == SiteLink.State.LINKED ? "" : "cell-" + cell + " does not answer";
         SiteLink link =
                 new SiteLink(
