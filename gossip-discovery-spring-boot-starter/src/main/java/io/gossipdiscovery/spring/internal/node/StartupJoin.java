@@ -125,15 +125,20 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
                 }
                 return;
             }
-            if (node.timeSinceStart().compareTo(QUIET_TIME) >= 0 && logged.add(reason.get())) {
-                log.warn("{}", reasonToWait);
-            }
+
             Duration recheck = node.timeSinceStart().plus(RECHECK);
             do {
                 LockSupport.parkNanos(POLL_NANOS);
             } while (canWait(running)
                     && seen.equals(progress(running))
                     && node.timeSinceStart().compareTo(recheck) < 0);
+            // A normal join passes through some of the reasons, so warn only if it is stuck.
+            boolean isStuck = node.timeSinceStart().compareTo(recheck) >= 0;
+            if (isStuck
+                    && node.timeSinceStart().compareTo(QUIET_TIME) >= 0
+                    && logged.add(reason.get())) {
+                log.warn("{}", reasonToWait);
+            }
         }
     }
 
