@@ -4,6 +4,7 @@ import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryPropert
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spring.internal.node.DaemonThreads;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.settings.OldRegistryOptOutCheck;
 import io.gossipdiscovery.spring.internal.settings.RegistrationProperties.InitialStatus;
@@ -11,6 +12,7 @@ import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.spi.StatusOverride;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -28,6 +30,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Registers this application after its web server has started. Callers see it as {@code STARTING}
@@ -52,6 +56,7 @@ public final class GossipAutoServiceRegistration
 
     private List<GossipRegistration> registrations = List.of();
     private InstanceStatus readiness = InstanceStatus.STARTING;
+    private @Nullable ScheduledExecutorService graceTimer;
     private final Map<StatusCheck, InstanceStatus> checkResults = new LinkedHashMap<>();
     private boolean running;
     private volatile boolean hasStarted;
@@ -111,6 +116,9 @@ public final class GossipAutoServiceRegistration
             }
             registrations.forEach(registry::drain);
         }
+        if (graceTimer != null) {
+            endGracePeriod(graceTimer);
+        }
     }
 
     @Override
@@ -133,10 +141,36 @@ public final class GossipAutoServiceRegistration
             stop();
             return;
         }
-        InstanceStatus before =
-                setReadiness(isReady ? InstanceStatus.UP : InstanceStatus.OUT_OF_SERVICE);
-        if (isReady && before == InstanceStatus.STARTING) {
+        if (!isReady) {
+            refuseTraffic();
+        } else if (setReadiness(InstanceStatus.UP) == InstanceStatus.STARTING) {
             registry.awaitVisible();
+        }
+    }
+
+    /**
+     * Takes the application out of service. A ready application first drains for the same grace
+     * period as after a failed health check, so that calls still succeed if all instances of a
+     * service refuse traffic for a moment.
+     */
+    private synchronized void refuseTraffic() {
+        if (readiness == InstanceStatus.STARTING) {
+            setReadiness(InstanceStatus.OUT_OF_SERVICE);
+        } else if (readiness == InstanceStatus.UP) {
+            setReadiness(InstanceStatus.DRAINING);
+            ScheduledExecutorService timer = DaemonThreads.named("gossip-status-timer");
+            graceTimer = timer;
+            timer.schedule(
+                    () -> endGracePeriod(timer),
+                    HealthStatusTracker.GRACE_SECONDS,
+                    TimeUnit.SECONDS);
+        }
+    }
+
+    /** Stops all calls, unless the readiness has changed again since the grace period began. */
+    private synchronized void endGracePeriod(ScheduledExecutorService timer) {
+        if (!timer.isShutdown()) {
+            setReadiness(InstanceStatus.OUT_OF_SERVICE);
         }
     }
 
@@ -170,6 +204,10 @@ public final class GossipAutoServiceRegistration
         InstanceStatus before = readiness;
         readiness = now;
         statusChanged();
+        if (graceTimer != null) {
+            graceTimer.shutdownNow();
+            graceTimer = null;
+        }
         return before;
     }
 

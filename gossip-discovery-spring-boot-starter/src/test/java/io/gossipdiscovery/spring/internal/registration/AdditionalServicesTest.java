@@ -66,7 +66,7 @@ class AdditionalServicesTest {
                 .extracting(event -> event.getRegistration().getServiceId())
                 .containsExactly("shop", "shop-grpc");
         AvailabilityChangeEvent.publish(shop, ReadinessState.REFUSING_TRAFFIC);
-        awaitInstance("shop-grpc", InstanceStatus.OUT_OF_SERVICE);
+        awaitInstance("shop-grpc", InstanceStatus.DRAINING);
         shop.close();
         await().atMost(LIMIT).until(() -> all("shop-grpc").isEmpty());
     }

@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.internal.registration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.Applications;
@@ -85,7 +86,12 @@ class AutomaticRegistrationTest {
         awaitStatus(context, InstanceStatus.UP);
 
         AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
+        awaitStatus(context, InstanceStatus.DRAINING);
+        GossipDiscovery node = context.getBean(GossipNode.class).discovery();
+        assertThat(node.route("shop").instances()).as("the last resort").hasSize(1);
+
         awaitStatus(context, InstanceStatus.OUT_OF_SERVICE);
+        assertThat(node.route("shop").instances()).isEmpty();
 
         AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
         awaitStatus(context, InstanceStatus.UP);
@@ -125,7 +131,7 @@ class AutomaticRegistrationTest {
         AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
 
         registry.register(registration);
-        awaitStatus(context, InstanceStatus.OUT_OF_SERVICE);
+        awaitStatus(context, InstanceStatus.DRAINING);
         AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
         awaitStatus(context, InstanceStatus.UP);
     }
