@@ -92,12 +92,12 @@ public interface GossipDiscovery extends AutoCloseable {
     Subscription watch(Consumer<Catalog> watcher);
 
     /**
-     * Calls the watcher with the current snapshot, and again after each change. Calls do not
-     * overlap, and a slow watcher skips snapshots. If the watcher or the supplier throws, the
-     * exception is logged, and both are called again after the next change.
+     * Calls the watcher with the current snapshot of the catalog or member list, and again after
+     * each change. Calls do not overlap, and a slow watcher skips snapshots. If the watcher or the
+     * supplier throws, the exception is logged, and both are called again after the next change.
      *
-     * @param snapshot what to watch: {@code node::catalog} or {@code node::members}. It runs on the
-     *     executor, and a snapshot counts as new if it is another object
+     * @param snapshot supplies the value to watch: {@code node::catalog} or {@code node::members}.
+     *     Successive values are compared by identity, not with {@code equals}, to detect a change
      * @param executor runs the supplier and the watcher
      */
     <T> Subscription watch(Supplier<T> snapshot, Consumer<? super T> watcher, Executor executor);
@@ -106,9 +106,9 @@ public interface GossipDiscovery extends AutoCloseable {
      * Announces an instance, or replaces the one with the same service and id. Rapid changes may be
      * batched, but a change to {@code DRAINING} is announced immediately.
      *
-     * @throws IllegalArgumentException if the instances of this node are more than 256 or larger
-     *     than 64 KB, if an instance runs in another site, or if other nodes would drop it because
-     *     it has a loopback, link-local or multicast address
+     * @throws IllegalArgumentException if this node would exceed its limit of 256 instances or 64
+     *     KB of instance data, if the instance runs in another site, or if it has a loopback,
+     *     link-local or multicast address that other nodes would reject
      * @throws IllegalStateException if this node has left or is closed
      */
     void register(Instance instance);

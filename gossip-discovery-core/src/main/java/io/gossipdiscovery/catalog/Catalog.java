@@ -51,12 +51,15 @@ public interface Catalog {
      * Returns the instances of a service whose nodes were declared dead. They may still answer
      * calls, for example if a firewall blocks only the gossip port, so they are a last resort.
      *
-     * <p>The list has only instances that were {@code UP} and have a port. Entries do not expire.
-     * An instance leaves the list when its port refuses a connection or does not reply while this
-     * node reaches others, when a node at the same address is alive again, or when a member
-     * announces its address. The catalog of a {@code NodeReader} has no dead instances.
+     * <p>The list has only instances that were {@code UP} and have a port. The catalog of a {@code
+     * NodeReader} has no dead instances.
      *
-     * @param service the name, in any case. If it is unknown, the list is empty
+     * <p>Entries do not expire. An instance is removed when its port refuses a connection, or when
+     * the port does not reply although this node can reach others. It is also removed when a node
+     * is alive again at the dead node's address, or when a member announces an instance with the
+     * same host and port.
+     *
+     * @param service the service name, ignoring case. If it is unknown, the list is empty
      */
     @UnstableApi
     List<CatalogEntry> dead(String service);
@@ -72,21 +75,23 @@ public interface Catalog {
     Map<Instance, PortStatus> portChecks();
 
     /**
-     * Returns the instances of other sites to which a service fails over, in the order of the
-     * sites. The order within a site differs between nodes. Later catalogs return the same list
-     * object until it changes.
+     * Returns the instances of other sites to which a service fails over, with the sites in
+     * failover order. The order within a site differs between nodes. Later catalogs return the same
+     * list object until it changes.
      *
-     * @param service the name, in any case. For a name with a site, the list is empty
+     * @param service the case-insensitive service name. If it has a site suffix, as in {@code
+     *     orders--west}, the list is empty
      */
     @UnstableApi
     List<CatalogEntry> remote(String service);
 
     /**
      * Returns all known instances of a service that run in other {@linkplain Site sites}, whether
-     * or not the service fails over to them. The order and the identity of the list follow the same
-     * rules as for {@link #remote}.
+     * or not the service fails over to them. They are ordered as in {@link #remote}. Later catalogs
+     * return the same list object until its content changes.
      *
-     * @param service the name, in any case. For a name with a site, the list is empty
+     * @param service the service name, ignoring case. For a name with a site suffix, such as {@code
+     *     orders--west}, the list is empty
      */
     @UnstableApi
     List<CatalogEntry> imports(String service);

@@ -16,9 +16,10 @@ import java.util.Optional;
  * An instance in the catalog, and the state of its node. Immutable.
  *
  * <p>A node can also {@linkplain HeldInstances announce an instance on behalf of another process}.
- * Such an instance shares the node's {@code status} and {@code isFlapping} only if both run
- * {@linkplain Holding#BESIDE on the same machine}. Otherwise, the instance is SUSPECT if the node
- * has lost contact with it, or if the node has been gone for some time.
+ * If that process runs {@linkplain Holding#BESIDE on the same machine} as the node, {@code status}
+ * and {@code isFlapping} describe the node as usual. If it runs elsewhere, they are not taken from
+ * the node. The instance is then SUSPECT if the node has lost contact with it, or if the node has
+ * been gone for some time.
  *
  * <p>An instance of another {@link Site} is SUSPECT if that site is not connected, or if
  * {@linkplain #isOrphan no node announces the instance any more}.
@@ -41,20 +42,20 @@ public record CatalogEntry(
 
     /**
      * The details of an instance that a node {@linkplain HeldInstances announces on behalf of
-     * another process}.
+     * another process}, as a bridge does for a Eureka client.
      *
-     * @param holding what the node knows about the process
-     * @param claim a version number that increases with each change of the instance, but not if
-     *     another node takes it over
-     * @param isOrphan whether the node has died, left, restarted or lost touch with the instance,
-     *     and no other node announces the instance
+     * @param holding what the announcing node knows about the process
+     * @param claim a version number that increases with each change of the instance. It stays the
+     *     same if another node takes over announcing the instance
+     * @param isOrphan whether no node announces the instance any more, because the node that did so
+     *     has died, left, restarted or lost contact with the process
      */
     @UnstableApi
     public record Hold(Holding holding, long claim, boolean isOrphan) {
         /**
-         * Checks the values.
+         * Validates the components.
          *
-         * @throws IllegalArgumentException if the claim is negative
+         * @throws IllegalArgumentException if the version number {@code claim} is negative
          */
         public Hold {
             Objects.requireNonNull(holding, "holding");
@@ -113,8 +114,9 @@ public record CatalogEntry(
     }
 
     /**
-     * Returns the {@linkplain Instance.Remote#weight percentage} of its usual failover calls that
-     * the instance's {@link Site} accepts. This is 100 for an instance of the local site.
+     * Returns the {@linkplain Instance.Remote#weight weight} of the instance's {@link Site}, as a
+     * percentage. For example, at 30, the site accepts only 30 % of the calls that would normally
+     * fail over to it. The weight is 100 for an instance of the local site.
      */
     @UnstableApi
     public int siteWeight() {

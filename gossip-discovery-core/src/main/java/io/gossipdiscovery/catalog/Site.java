@@ -34,10 +34,10 @@ public record Site(String name, List<Link> links, List<String> services) {
     public static final String MIN_INSTANCES = "gossip.min-instances";
 
     /**
-     * The state of the connection to the other site, as reported by one of the local nodes that
-     * link to it.
+     * One local node's report on its connection to the remote site. Several local nodes may be
+     * connected to the same site.
      *
-     * @param isReplying false if that node is suspect, or has died, left or restarted
+     * @param isReplying false if the reporting node is suspect, or has died, left or restarted
      */
     @UnstableApi
     public record Link(NodeId node, boolean isReplying, SiteLink report) {
@@ -90,8 +90,8 @@ public record Site(String name, List<Link> links, List<String> services) {
     }
 
     /**
-     * Returns the number of responsive local nodes whose link to this site is {@code LINKED} or
-     * {@code EXPORT_ONLY}.
+     * Returns the number of nodes in the local site whose link to this remote site is {@code
+     * LINKED} or {@code EXPORT_ONLY}. Nodes that are suspect or no longer running are not counted.
      */
     public int workingLinks() {
         return (int)

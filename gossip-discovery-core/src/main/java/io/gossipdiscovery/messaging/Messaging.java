@@ -50,8 +50,8 @@ public interface Messaging {
     void publish(String name, byte[] payload);
 
     /**
-     * Passes all events with this name to the subscriber, from now on. All subscribers of this
-     * method share one {@link EventQueue}.
+     * Passes all future events with the given name to the subscriber. All subscribers that are
+     * registered through this method share one {@link EventQueue}, so a slow one delays the others.
      */
     Subscription subscribe(String name, Consumer<UserEvent> subscriber);
 

@@ -35,7 +35,8 @@ public record HeldInstance(Instance instance, Holding holding, long claim, boole
     /**
      * Checks the values.
      *
-     * @throws IllegalArgumentException if the claim is negative or above {@link #MAX_CLAIM}
+     * @throws IllegalArgumentException if the version number {@code claim} is negative or above
+     *     {@link #MAX_CLAIM}
      */
     public HeldInstance {
         Objects.requireNonNull(instance, "instance");

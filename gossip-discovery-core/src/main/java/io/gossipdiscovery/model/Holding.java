@@ -27,12 +27,15 @@ public enum Holding {
      */
     OVERDUE,
 
-    /** The lease of the process has expired, so the instance is only called as a last resort. */
+    /**
+     * The instance has sent no heartbeat for so long that its lease has expired. It is only called
+     * as a last resort.
+     */
     EXPIRED,
 
     /**
-     * The node cannot connect to the port of the process, so the instance is only called as a last
-     * resort.
+     * The node that announces the instance cannot connect to the instance's port. The instance is
+     * only called as a last resort.
      */
     UNREACHABLE
 }

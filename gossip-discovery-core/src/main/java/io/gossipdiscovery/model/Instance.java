@@ -39,9 +39,9 @@ public final class Instance {
     @UnstableApi public static final String MANAGEMENT_ADDRESS = "management.address";
 
     /**
-     * Metadata key for whether other nodes may check the instance by connecting to its port. They
-     * do that while the node that announces it does not reply. Set it to {@code false} for a server
-     * that takes such connections for an attack.
+     * The metadata key that controls whether other nodes may check this instance by connecting to
+     * its port. They run such checks while the instance's node does not reply. Set the value to
+     * {@code false} if the server would treat these connections as an attack.
      */
     public static final String PROBE = "gossip.probe";
 
@@ -147,7 +147,10 @@ public final class Instance {
                 null);
     }
 
-    /** Returns the name of the service, without a site. Lookups ignore its case. */
+    /**
+     * Returns the name of the service, such as {@code orders}, without a site suffix such as {@code
+     * --west}. Lookups ignore its case.
+     */
     public String service() {
         return service;
     }
@@ -182,7 +185,10 @@ public final class Instance {
         return version;
     }
 
-    /** Returns additional facts for callers. The map cannot be changed. */
+    /**
+     * Returns the key-value pairs that the instance publishes for its callers, as an unmodifiable
+     * map.
+     */
     public SortedMap<String, String> metadata() {
         return metadata;
     }
@@ -326,12 +332,12 @@ public final class Instance {
      * The details of an instance that runs in another site, which is a cluster linked to this one.
      *
      * @param site the name of that site
-     * @param isListed whether a name such as {@code orders--west} appears in the list of services.
-     *     It can be called in either case
-     * @param isFailover whether the instance also gets calls to the plain name of its service while
-     *     this site has too few instances
-     * @param instancesBehind 0 for an ordinary instance. For the ingress of a site, the number of
-     *     instances behind it, which is rounded down if there are many
+     * @param isListed whether the service name with the site suffix, such as {@code orders--west},
+     *     appears in the list of services. That name can be called even if it is not listed
+     * @param isFailover whether the instance also gets calls to the plain service name, such as
+     *     {@code orders}, while the local site has too few instances
+     * @param instancesBehind 0 for an ordinary instance. For a site's ingress proxy, the number of
+     *     instances to which it forwards calls, rounded down if there are many
      * @param weight the percentage of its usual failover calls that the site takes, from 0 to
      *     {@link SiteLink#FULL_WEIGHT}
      */
@@ -339,8 +345,8 @@ public final class Instance {
     public record Remote(
             String site, boolean isListed, boolean isFailover, int instancesBehind, int weight) {
         /**
-         * Creates the details with {@link SiteLink#FULL_WEIGHT}, for a site that accepts its full
-         * share of failover calls.
+         * Creates a {@code Remote} with the weight {@link SiteLink#FULL_WEIGHT}, which means that
+         * the instance's site accepts its full share of failover calls.
          */
         public Remote(String site, boolean isListed, boolean isFailover, int instancesBehind) {
             this(site, isListed, isFailover, instancesBehind, SiteLink.FULL_WEIGHT);

@@ -93,8 +93,9 @@ public record Member(
     }
 
     /**
-     * Returns the instances that the member announces on behalf of other processes, including the
-     * tombstones of those that it has recently withdrawn.
+     * Returns the instances that the member announces on behalf of other processes. An instance
+     * that it has recently withdrawn is still included, as an entry that marks the removal (a
+     * tombstone).
      */
     @UnstableApi
     public List<HeldInstance> held() {

@@ -46,8 +46,9 @@ public enum ProblemKind {
     BRIDGE_OPEN;
 
     /**
-     * Returns whether a node finds this kind of problem in itself, and announces it to the others
-     * as a {@link NodeProblem}. Each node works out the other kinds from its catalog and its calls.
+     * Returns whether problems of this kind are detected by the affected node itself, which
+     * announces them to the cluster as a {@link NodeProblem}. The other kinds are not announced,
+     * because each node derives them from its own catalog and the results of its calls.
      */
     public boolean isAnnounced() {
         return compareTo(TCP_BLOCKED) >= 0;

@@ -20,7 +20,8 @@ public record ServiceName(String service, Optional<String> site) {
     private static final String SEPARATOR = "--";
 
     /**
-     * Checks the site. The service is not checked, because a caller may ask for any text.
+     * Validates the site name. The service name is not validated, because an application may look
+     * up any string as a service.
      *
      * @throws IllegalArgumentException if the site is {@linkplain SiteLink#isName not a valid name}
      */

@@ -20,10 +20,10 @@ import java.util.regex.Pattern;
  *     only for display
  * @param roundTrip the usual time for a request and its answer; zero if it is unknown
  * @param problem a human-readable description of what is wrong, such as "west uses another key", or
- *     an empty string. A link that works may have a problem with one service. Cut after 200
- *     characters
- * @param homeWeight the percentage of its usual failover calls that the link node's own site takes
- *     from other sites, from 0 to {@link #FULL_WEIGHT}
+ *     an empty string. Even a working link may report a problem with one service. The text is
+ *     truncated to 200 characters
+ * @param homeWeight the weight of the link node's own site, from 0 to {@link #FULL_WEIGHT}. For
+ *     example, at 30, the site accepts only 30 % of the calls that would normally fail over to it
  * @since 0.1.0
  */
 @UnstableApi
@@ -75,11 +75,11 @@ public record SiteLink(
     }
 
     /**
-     * Checks the values, and escapes the invisible characters of the problem.
+     * Validates the components, and escapes any invisible characters in the {@code problem} text.
      *
-     * @throws IllegalArgumentException if a name is {@linkplain #isName not a valid site name}, if
-     *     both names are equal, if the order is negative, if the time is before 1970, or if the
-     *     round trip is negative or longer than a day
+     * @throws IllegalArgumentException if {@code home} or {@code site} is {@linkplain #isName not a
+     *     valid site name}, if the two are equal, if {@code order} is negative, if {@code since} is
+     *     before 1970, or if {@code roundTrip} is negative or longer than a day
      */
     public SiteLink {
         if (!isName(home) || !isName(site) || home.equals(site)) {

@@ -153,7 +153,8 @@ public final class Caller<T> {
      *
      * @param targetOf returns the address of an instance. It must be quick, and must not block
      * @param random returns numbers from 0 to below 1, such as {@code Math::random}
-     * @param ejectionTime the longest time of an ejection. If it is zero, nothing is ejected
+     * @param ejectionTime the maximum time for which an instance is ejected (taken out of load
+     *     balancing) after a failed connection. Zero disables ejection
      * @param handsOver whether a call may be redirected from a slow or failing instance to a better
      *     one of the same priority; false for strict round robin
      * @throws IllegalArgumentException if the time is negative
@@ -174,7 +175,13 @@ public final class Caller<T> {
         this.trials = new RecoveryTrials(random);
     }
 
-    /** Creates a caller with the default settings. The constructor describes the arguments. */
+    /**
+     * Creates a caller with the default settings.
+     *
+     * @param targetOf returns the address of an instance. It must be quick, and must not block
+     * @param random returns numbers from 0 (inclusive) to 1 (exclusive), such as {@code
+     *     Math::random}
+     */
     public static <T> Caller<T> create(Function<T, Target> targetOf, DoubleSupplier random) {
         return new Caller<>(targetOf, random, DEFAULT_EJECTION_TIME, true);
     }
@@ -232,9 +239,9 @@ public final class Caller<T> {
         before.remove(target, record);
         boolean returns = !isKnown || latest.priority().compareTo(record.candidate.priority()) < 0;
         if (returns && isRecent(lastStandbyCallNanos, FAILOVER_PAUSE_NANOS, nowNanos)) {
-            // Calls are currently failing over to standby instances, and this instance is new or
-            // has gained a higher priority. Raise its traffic gradually, so that it does not get
-            // all those calls at once.
+            // This instance is new or has gained a higher priority, so it may take over the calls
+            // that are currently failing over to standby instances or other sites. Raise its
+            // traffic gradually, so that it does not get all those calls at once.
             record.health.restart(nowNanos);
         }
         record.candidate = latest;
@@ -263,10 +270,11 @@ public final class Caller<T> {
     /**
      * Chooses an instance, and starts a call to it.
      *
-     * @param tried the instances that earlier attempts of the same request have gone to. The pick
-     *     avoids them, and the other sites in which they run, if there is a choice. A retry alone
-     *     does not move a call from this site to a standby instance
-     * @return empty if the service has no candidate. That counts as a failed call
+     * @param tried the instances that earlier attempts of the same request went to. They are
+     *     avoided if possible. If one of them is in a remote site, that whole site is avoided. A
+     *     retry moves from the local site to a standby instance only if other calls are already
+     *     failing over
+     * @return the call, or empty if no instance is available, which is recorded as a failed call
      */
     public synchronized Optional<Call<T>> pick(Collection<Target> tried, long nowNanos) {
         Optional<T> chosen = choose(offer(Offer.ALL, nowNanos), tried, nowNanos);
@@ -286,9 +294,9 @@ public final class Caller<T> {
     }
 
     /**
-     * Returns instances for the application's own routing rules to filter. Pass the filtered list
-     * to {@link #isEnough} and {@link #choose}. The same list object is returned until its contents
-     * change.
+     * Returns the instances that {@code offer} selects. The application can filter them with its
+     * own routing rules, for example by API version, and then pass the result to {@link #isEnough}
+     * and {@link #choose}. The same list object is returned until its contents change.
      */
     public synchronized List<T> offer(Offer offer, long nowNanos) {
         long version = ejections.version(nowNanos);
@@ -337,10 +345,13 @@ public final class Caller<T> {
     }
 
     /**
-     * Returns whether the instances that remain after the application's rules have filtered an
-     * {@link #offer} can take the call. If so, pass the same list object to {@link #choose}. If
-     * not, apply the rules to the next wider offer. A list of failing instances is occasionally
-     * accepted to test whether they have recovered.
+     * Returns whether the given instances are enough to take the call. The list is the result of
+     * {@link #offer}, filtered by the application's routing rules.
+     *
+     * <p>If the result is true, pass the same list object to {@link #choose}. Otherwise, try again
+     * with an offer that includes more instances, such as {@link Offer#CONNECTABLE} after {@link
+     * Offer#PREFERRED}. A list of failing instances is occasionally accepted to test whether they
+     * have recovered.
      */
     public synchronized boolean isEnough(List<T> left, Collection<Target> tried, long nowNanos) {
         int wanted = Math.min(needed, left.size());
@@ -356,9 +367,10 @@ public final class Caller<T> {
                 hasFailing |= health == 0;
             }
         }
-        // If a test of the failing instances is overdue, accept the list so that one of them gets
-        // this call. Rejecting it makes the application apply its routing rules to a longer list,
-        // from which they may always select other instances. A recovery would then go unnoticed.
+        // Failing instances need an occasional trial call to show whether they have recovered. If
+        // one is overdue, return true although too few of the given instances are healthy.
+        // Otherwise, the application would apply its routing rules to a wider set of instances, and
+        // might never select a failing one.
         if (good < wanted && hasFailing && tried.isEmpty() && trials.isOverdue()) {
             acceptedForTrial = left;
             return true;
@@ -374,13 +386,13 @@ public final class Caller<T> {
     }
 
     /**
-     * Chooses one of these instances without starting a call.
+     * Chooses one of the given instances without starting a call.
      *
      * @param left the instances from an {@link #offer} that have passed the application's routing
-     *     rules. An instance that is listed twice gets twice as many calls. One that is not a
-     *     candidate counts as healthy
+     *     rules. An instance that is listed twice gets twice as many calls. An instance that was
+     *     not passed to {@link #update} is treated as healthy
      * @param tried as for {@link #pick}
-     * @return an element of the list, or empty if it has none
+     * @return an element of {@code left}, or empty if that list is empty
      */
     public synchronized Optional<T> choose(List<T> left, Collection<Target> tried, long nowNanos) {
         if (left.isEmpty()) {
@@ -406,9 +418,12 @@ public final class Caller<T> {
     }
 
     /**
-     * Divides the traffic among the priority levels by their health, selects a level with {@code
-     * fraction} (from 0 to 1), and chooses an instance in it. Occasionally, a failing instance is
-     * returned instead, to test whether it has recovered.
+     * Chooses the instance for a call. Each priority level gets a share of the traffic that depends
+     * on the health of its instances. This method picks a level according to those shares, and then
+     * an instance of that level. Occasionally, it returns a failing instance instead, to test
+     * whether it has recovered.
+     *
+     * @param fraction a number from 0 to 1 that decides which level is picked
      */
     private Member<T> chooseAmong(
             List<PriorityLevel<T>> levels,
@@ -428,9 +443,9 @@ public final class Caller<T> {
         }
         PriorityLevel<T> drawn = levels.get(TrafficSplit.draw(shares, fraction));
         PriorityLevel<T> substitute = TrafficSplit.substitute(levels, drawn, nowNanos);
-        // Divert the call to another zone or priority level only if the instance chosen there has
-        // spare capacity, because that instance may have callers of its own. Otherwise, the call
-        // stays in its original zone or level.
+        // An instance in another zone or priority level may already be busy with its usual callers.
+        // Divert the call to it only if it has spare capacity. Otherwise, the call stays in its
+        // original zone or level.
         PriorityLevel<T> own = drawn.isZone ? levels.get(0) : drawn;
         if (substitute != own) {
             Member<T> other = chooseIn(substitute, tried, nowNanos);
@@ -465,10 +480,14 @@ public final class Caller<T> {
     }
 
     /**
-     * Returns the priority levels that a retry may use. Another site is excluded once an attempt
-     * there has failed. The local site is excluded only if all its instances were tried and some
-     * calls already fail over to other sites. If that leaves nothing better than {@link
-     * Priority#LAST_RESORT}, all levels are returned.
+     * Returns the priority levels that a retry may use, leaving out the sites in which the call has
+     * already failed.
+     *
+     * <p>A remote site is left out after one failed attempt. A level of the local site is left out
+     * only if all its instances have been tried, and there are so few instances that some calls
+     * already go to other sites.
+     *
+     * <p>If no level better than {@link Priority#LAST_RESORT} would remain, nothing is left out.
      */
     private List<PriorityLevel<T>> withoutTriedSites(
             List<PriorityLevel<T>> levels, Collection<Target> tried) {
@@ -665,13 +684,16 @@ public final class Caller<T> {
     }
 
     /**
-     * Returns whether most calls have failed for 25 seconds or longer, and still do. A call has
-     * failed if it got no instance, no connection, no answer in time, or an error such as HTTP
-     * status 500. A status such as 404 or 429 is no failure, and each retry counts as a call.
+     * Returns whether most calls have been failing for at least 25 seconds. A call has failed if it
+     * got no instance, no connection, no answer in time, or an error such as HTTP status 500. A
+     * status such as 404 or 429 is not a failure, and each retry counts as a call. At least three
+     * calls must have failed.
      *
-     * <p>At least three calls must have failed. The result is false again if most calls of the last
-     * 10 seconds succeed, or if there has been no call for 30 seconds or for twice the longest
-     * recent gap between calls, whichever is longer. This method does not wait for a running pick.
+     * <p>The result becomes false again when most calls of the last 10 seconds have succeeded. It
+     * also becomes false after a period without calls. That period is 30 seconds or twice the
+     * longest recent gap between calls, whichever is longer.
+     *
+     * <p>This method is not blocked by a concurrent {@link #pick}.
      */
     public boolean isFailing(long nowNanos) {
         return recentCalls.areFailing(nowNanos);

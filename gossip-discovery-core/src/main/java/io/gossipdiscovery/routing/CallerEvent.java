@@ -6,8 +6,8 @@ import io.gossipdiscovery.annotation.UnstableApi;
  * A change in the decisions of a {@link Caller} that is worth logging.
  *
  * @param kind what has changed
- * @param target the instance that the event is about. For a failover, it is the one that has got
- *     the call
+ * @param target the instance that the event is about. For a failover event, this is the instance
+ *     chosen for the call that triggered the event
  * @param text the evidence or the new state, as human-readable text. For {@code EJECTED}, it is the
  *     name of a {@link ConnectionFailure}
  * @since 0.1.0
@@ -19,7 +19,10 @@ public record CallerEvent(Kind kind, Target target, String text) {
     public enum Kind {
         /** A check has confirmed that the caller cannot connect to the instance. */
         EJECTED,
-        /** The instance answers significantly worse than the other instances of its service. */
+        /**
+         * Calls to the instance fail or are slow significantly more often than calls to the other
+         * instances of its service.
+         */
         OUTLIER_FOUND,
         /**
          * The instance no longer performs worse than the service's other instances. It may have

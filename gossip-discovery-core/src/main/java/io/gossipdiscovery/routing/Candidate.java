@@ -13,14 +13,15 @@ import java.util.Objects;
  * @param instance what a {@link Caller} returns if it picks this candidate
  * @param priority decides which candidates get calls first
  * @param rank orders the candidates within a priority. The lowest rank gets calls first
- * @param site the other site to which a call fails over if it goes to this instance. Empty if such
- *     a call is no failover
- * @param siteWeight the percentage of its usual calls that this site takes while another one can
- *     take the rest
+ * @param site the name of the instance's site if calling the instance means failing over to another
+ *     site, and otherwise empty
+ * @param siteWeight the percentage of its normal share of calls that the instance's site accepts.
+ *     For example, 50 halves its calls, provided that another site can take the rest
  * @param process identifies the process behind the address, so that a restart can be detected. If
- *     it changes, the caller forgets the earlier calls
- * @param apiVersion empty if the instance names none. Instances are compared only with those of the
- *     same version, and the last instance of a version is offered even if it is ejected
+ *     it changes, the caller discards the instance's call statistics
+ * @param apiVersion the instance's API version, or empty if it declares none. Call statistics are
+ *     compared only between instances of the same version. The last instance of a version is
+ *     offered even if it is ejected because of a connection failure
  * @param isInZone whether the instance is in a zone that the caller prefers
  * @param <T> the type in which the caller's HTTP or RPC client describes an instance
  * @since 0.1.0
@@ -78,8 +79,8 @@ public record Candidate<T>(
     }
 
     /**
-     * Returns a copy with the given site weight, which is the percentage of its normal share of
-     * calls that the instance's site accepts.
+     * Returns a copy with the given weight for the instance's site. The weight is a percentage: at
+     * 50, the site accepts half of the calls that it would normally get.
      */
     public Candidate<T> withSiteWeight(int siteWeight) {
         return new Candidate<>(

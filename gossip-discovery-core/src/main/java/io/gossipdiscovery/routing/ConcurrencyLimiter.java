@@ -9,10 +9,12 @@ import java.util.concurrent.TimeUnit;
 /**
  * Tracks the running calls of one instance and estimates how many it can handle. Not thread-safe.
  *
- * <p>The concurrency limit adapts as in TCP Vegas: it grows while answers take about the usual
- * time, shrinks while they take longer, and is halved by a sign of overload. It applies only to
- * calls that the instance would take over from another instance, and never to its regular round
- * robin share.
+ * <p>The concurrency limit adapts as in TCP Vegas. It grows while responses take about the usual
+ * time, and shrinks while they take longer. It is halved after a sign of overload, such as HTTP
+ * 503.
+ *
+ * <p>The limit applies only to extra calls that the load balancer redirects to this instance from
+ * other instances. It never restricts the instance's regular round robin share.
  */
 final class ConcurrencyLimiter {
     /**
@@ -52,10 +54,10 @@ final class ConcurrencyLimiter {
     private static final double TOO_QUICK_FACTOR = 0.25;
 
     /**
-     * A second condition for treating an instance as suspiciously fast, besides {@link
-     * #TOO_QUICK_FACTOR}: the geometric mean of its call durations must be below this fraction of
-     * its group's geometric mean. Unlike the average, that mean is not distorted by a few very long
-     * calls.
+     * An instance counts as suspiciously fast only if its typical call duration is below this
+     * fraction of the typical duration of comparable instances. This condition applies in addition
+     * to {@link #TOO_QUICK_FACTOR}. The typical duration is the geometric mean, because a few very
+     * long calls would distort the average.
      */
     private static final double TYPICAL_FACTOR = 0.75;
 
@@ -142,9 +144,10 @@ final class ConcurrencyLimiter {
 
     /** Returns whether the instance has capacity for a call beyond its round robin share. */
     boolean canTakeOver(long nowNanos) {
-        // Give no extra calls to an instance that answers suspiciously fast, because it may not be
-        // doing the work. Compare the geometric means too, because a few very long calls can
-        // inflate the group's average and make a healthy instance look too fast.
+        // Give no extra calls to an instance that answers much faster than comparable instances,
+        // because it may not be doing the work. A few very long calls can inflate the average call
+        // duration and make a healthy instance look too fast. Therefore, also compare the geometric
+        // means of the durations, which such calls affect less.
         boolean isTooQuick =
                 successes > 0
                         && averageNanos < TOO_QUICK_FACTOR * group.usualNanos()

@@ -138,7 +138,10 @@ final class EjectionTracker {
         return due;
     }
 
-    /** Records the result of a connection check, and returns true if it confirms a new ejection. */
+    /**
+     * Records the result of a connection check of an ejected instance. Returns true if this is the
+     * first check to confirm that the caller cannot connect to the instance.
+     */
     boolean checked(Check check, @Nullable ConnectionFailure failure, long nowNanos) {
         InstanceRecord record = check.record;
         runningChecks--;

@@ -59,8 +59,9 @@ public record Failover(int here, int needed, Map<String, Double> shares) {
     }
 
     /**
-     * Returns the minimum number of instances that a service needs, as declared in the metadata of
-     * its local instances.
+     * Returns how many local instances a service needs to handle its calls without failover to
+     * another site. This is the highest {@link Site#MIN_INSTANCES} value in the metadata of the
+     * local instances, or 1 by default.
      */
     static int needed(List<CatalogEntry> local) {
         return local.stream().mapToInt(Failover::minInstances).max().orElse(1);
@@ -68,9 +69,9 @@ public record Failover(int here, int needed, Map<String, Double> shares) {
 
     /**
      * Selects the instances for a client that ignores priorities and spreads calls evenly over a
-     * list. The result is the first priority level, filled up with standby instances if there are
-     * too few. A plain list cannot express site weights, so a drained site is included only if
-     * there is nothing better.
+     * list. The result contains the highest-priority instances, plus standby instances if there are
+     * too few. A plain list cannot give a site a reduced share of the calls. A site whose weight
+     * has been lowered is therefore included only if there is no better site.
      */
     static <E> List<E> select(
             List<E> all,
@@ -95,8 +96,9 @@ public record Failover(int here, int needed, Map<String, Double> shares) {
         }
         List<E> called = new ArrayList<>(levels.get(0));
         if (!candidate.apply(called.get(0)).site().isEmpty()) {
-            // Another site's ingress proxy is listed several times to give it more weight than a
-            // local instance. No local instance gets calls in this case, so remove the duplicates.
+            // All calls go to another site. Its ingress proxy may be listed several times, to give
+            // it more weight than a local instance. The list contains no local instance, so remove
+            // the duplicates.
             Set<Target> seen = new HashSet<>();
             called.removeIf(it -> !seen.add(target.apply(it)));
             return called;

@@ -21,9 +21,10 @@ final class HealthScore {
     static final double RECOVERED_RATE = 0.25;
 
     /**
-     * Prevents a failover to instances that cannot serve the requests and decline them, for example
-     * with HTTP 404. The fraction of calls that the failover target declines may exceed that of the
-     * original instances by at most this value.
+     * The maximum amount by which the decline rate of a failover target may exceed that of the
+     * original instances. The decline rate is the fraction of calls that are answered but not
+     * served, for example with HTTP 404. The limit prevents a failover to instances that cannot
+     * handle the requests.
      */
     static final double MAX_EXTRA_DECLINE_RATE = 0.5;
 
@@ -36,12 +37,16 @@ final class HealthScore {
      */
     private static final long FIRST_RAMP_NANOS = TimeUnit.SECONDS.toNanos(20);
 
-    /** The maximum duration of the slow start. */
+    /**
+     * The maximum duration of the slow start, during which a recovered instance gradually gets its
+     * full share of calls back.
+     */
     private static final long MAX_RAMP_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     /**
-     * If an instance recovers again within this time of its previous recovery, its slow start takes
-     * longer.
+     * A recovered instance regains its traffic gradually (slow start). If it fails and recovers
+     * again within this time, the slow start takes twice as long as before, up to {@link
+     * #MAX_RAMP_NANOS}.
      */
     private static final long RELAPSE_NANOS = TimeUnit.MINUTES.toNanos(10);
 

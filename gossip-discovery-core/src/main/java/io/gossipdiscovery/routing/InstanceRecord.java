@@ -29,15 +29,15 @@ final class InstanceRecord {
     Candidate<?> candidate;
 
     /**
-     * The round robin position of the {@link PriorityLevel} (group of instances) in which this
-     * instance comes first. It is stored in this record because the level may be rebuilt for every
-     * call, which would reset a counter of its own.
+     * The round robin counter for a whole {@link PriorityLevel} (group of instances). A level may
+     * be rebuilt for every call, so it cannot keep the counter itself. It uses this field in the
+     * record of its first instance instead.
      */
     int roundRobinCounter;
 
     /**
-     * Whether the next call in this instance's priority level goes to a random member instead of
-     * following the round robin.
+     * Whether the next call to this instance's {@link PriorityLevel} (group of instances) goes to a
+     * random instance of the group instead of the next one in round robin order.
      */
     boolean picksRandomlyNext;
 
@@ -78,8 +78,9 @@ final class InstanceRecord {
     private int shownCalls;
 
     /**
-     * Bit masks of the recent calls that were unsuccessful, declined or slow, respectively. The
-     * lowest bit stands for the latest call.
+     * This field and the next two have one bit for each recent call, with the latest call in the
+     * lowest bit. They mark the calls that were unsuccessful, declined (for example with status
+     * 404) and slow, respectively.
      */
     private int failedBits;
 

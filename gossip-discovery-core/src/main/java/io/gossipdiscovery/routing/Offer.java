@@ -3,10 +3,14 @@ package io.gossipdiscovery.routing;
 import io.gossipdiscovery.annotation.UnstableApi;
 
 /**
- * The increasingly wide lists of instances that a {@link Caller} offers to the application's own
- * routing rules, such as a filter by API version. The rules get the next list only if they select
- * no usable instance from the previous one. A rule that merely prefers some instances therefore
- * never picks an ejected one, while a strict rule still sees every instance that could satisfy it.
+ * Selects which instances a {@link Caller} passes to the application's own routing rules, such as a
+ * filter by API version.
+ *
+ * <p>The constants are tried in order, from the narrowest list of instances to the widest. The
+ * rules get the next list only if they select no usable instance from the previous one. A rule that
+ * merely prefers some instances, such as those in its own zone, therefore does not pick one to
+ * which the caller cannot connect. A rule that requires certain instances still gets to see all of
+ * them.
  *
  * @since 0.1.0
  */
@@ -19,8 +23,8 @@ public enum Offer {
      */
     PREFERRED,
     /**
-     * The instances of all priorities, except those that are ejected because the caller cannot
-     * connect to them.
+     * The healthy, standby and last-resort instances, except those that are ejected because the
+     * caller cannot connect to them.
      */
     CONNECTABLE,
     /** The instances of all priorities, including those to which the caller cannot connect. */

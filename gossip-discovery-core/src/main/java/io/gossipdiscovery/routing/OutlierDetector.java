@@ -7,18 +7,20 @@ import java.util.concurrent.TimeUnit;
  * instances with the same site and API version. A call is bad unless it succeeds within four times
  * the usual duration. Not thread-safe.
  *
- * <p>The method is the CUSUM test (Page, 1954). Each call adds the logarithm of a likelihood ratio:
- * how much more likely its outcome is if the instance fails a third of its calls than if it is like
- * its siblings. So a bad call weighs much if bad calls are rare, and little if they are common.
+ * <p>The method is the CUSUM test (Page, 1954). It compares two hypotheses: the instance is faulty
+ * and fails a third of its calls, or it is as healthy as its siblings. Each call adds {@code
+ * log(P(outcome | faulty) / P(outcome | healthy))} to a sum. A bad call therefore adds a lot if the
+ * siblings rarely have bad calls, and little if they often do.
  *
- * <p>There are two sums. The <em>suspicion</em> reacts to each call and fades quickly, because it
- * only moves calls to a sibling. The <em>evidence</em> decides whether the instance is reported as
- * an outlier, and has a much higher threshold.
+ * <p>The detector keeps two such sums. The <em>suspicion</em> reacts to each call and fades
+ * quickly, because its only effect is to move calls to a sibling. The <em>evidence</em> decides
+ * whether the instance is reported as an outlier, and has a much higher threshold.
  */
 final class OutlierDetector {
     /**
-     * The size of the fault that the statistical test is tuned to detect: an instance that fails or
-     * delays this fraction of the calls which the service's other instances would handle well.
+     * The additional fraction of failed or slow calls that the statistical test expects from a
+     * faulty instance. A value of 1/3 means that it fails or delays one in three calls that the
+     * other instances would handle well.
      */
     private static final double EXTRA_BAD_SHARE = 1 / 3.0;
 
@@ -118,8 +120,9 @@ final class OutlierDetector {
             // Without other instances to compare with, an instance cannot be an outlier.
             evidence = 0;
         } else if (calls == 0 || nowNanos - evidenceNanos >= EVIDENCE_INTERVAL_NANOS) {
-            // Also consider the other instances' recent rate of bad calls, because the long-term
-            // rate lags behind when all instances start failing at once.
+            // The baseline is the other instances' rate of failed or slow calls. Use their recent
+            // rate if it is higher, because the long-term rate lags behind when all instances start
+            // failing at once.
             double badShare = Math.max(usualBadShare, recentBadShareOfSiblings(nowNanos));
             double bad = intervalBadCalls / intervalCalls;
             double average = bad * logRatio(true, badShare) + (1 - bad) * logRatio(false, badShare);

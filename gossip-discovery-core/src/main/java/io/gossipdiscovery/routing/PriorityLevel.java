@@ -13,13 +13,14 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 
 /**
- * A group of instances with the same priority, rank and site, which share calls equally while they
- * are healthy. Guarded by the lock of the {@link Caller}.
+ * A group of instances that share calls equally while they are healthy. They have the same site,
+ * priority and rank (the order of preference within a priority). Guarded by the lock of the {@link
+ * Caller}.
  *
  * <p>Instances are chosen by round robin. A call is redirected to a sibling (another instance of
- * the group) only if the chosen instance performs worse or has a backlog, and the sibling is better
- * and has spare capacity. Fast error responses therefore attract no calls, and healthy instances
- * are not overloaded with the calls of an outlier.
+ * the group) only if the chosen instance performs worse or has a backlog. An instance therefore
+ * cannot attract calls by returning errors quickly. The sibling must also be better and have spare
+ * capacity, so that healthy instances are not overloaded with the calls of an outlier.
  */
 final class PriorityLevel<T> {
     /**
@@ -29,16 +30,19 @@ final class PriorityLevel<T> {
     private static final int MAX_ASKED = 5;
 
     /**
-     * The probability that a random pick is inserted into the round robin after a call was
-     * redirected to a better instance. If request types alternate, such as a GET that returns 404
-     * and a POST, strict round robin can send all requests of one type to the same instance, which
-     * then looks faulty. The random pick breaks that pattern without favoring any instance.
+     * After a call was redirected to a better instance, this is the probability that the next
+     * instance is picked at random instead of by round robin.
+     *
+     * <p>Suppose that an application alternates between a POST and a GET that returns 404. With two
+     * instances, strict round robin sends every GET to the same one, which then looks faulty. An
+     * occasional random pick breaks that pattern without favoring any instance.
      */
     private static final double RANDOM_PICK_CHANCE = 0.5;
 
     /**
-     * If the {@link OutlierDetector#suspicion(long)} scores of two instances differ by at most this
-     * much, the difference is treated as noise and redirects no calls.
+     * The largest difference between the {@linkplain OutlierDetector#suspicion(long) suspicion
+     * scores} of two instances that is treated as noise. An instance's score rises with its failed
+     * or slow calls. A difference up to this value does not move calls to the better instance.
      */
     private static final double TOLERATED_SUSPICION = 1;
 
@@ -51,8 +55,9 @@ final class PriorityLevel<T> {
     final List<Member<T>> members;
 
     /**
-     * This level split into two sublevels: the instances in the caller's preferred zone, followed
-     * by all others. The list is empty if either group would be empty.
+     * The two sublevels of this priority level. The first has the instances in the caller's
+     * preferred zone, and the second has all others. The list is empty if either sublevel would
+     * have no instances.
      */
     final List<PriorityLevel<T>> zones;
 
@@ -62,7 +67,10 @@ final class PriorityLevel<T> {
      */
     final boolean isZone;
 
-    /** The members without repetitions. Null until it is needed. */
+    /**
+     * A copy of {@link #members} without duplicates, since a weighted instance is listed there
+     * several times. Null until it is first needed.
+     */
     private @Nullable List<Member<T>> distinct;
 
     private PriorityLevel(List<Member<T>> members, boolean isZone) {
@@ -78,8 +86,8 @@ final class PriorityLevel<T> {
     }
 
     /**
-     * Groups the instances by priority, rank and site, and returns the groups in the order in which
-     * they get calls.
+     * Groups the instances by site, priority and rank (the order of preference within a priority).
+     * Returns the groups in the order in which they get calls.
      */
     static <T> List<PriorityLevel<T>> of(List<Member<T>> members) {
         return split(members, Member::candidate).stream()
@@ -88,8 +96,9 @@ final class PriorityLevel<T> {
     }
 
     /**
-     * Groups the elements by the priority, rank and site of their {@link Candidate}, and sorts the
-     * groups by priority and rank. Groups that differ only in their site keep their original order.
+     * Groups the elements into priority levels. Elements share a level if their {@link Candidate}s
+     * have the same site, priority and rank (the order within a priority). The levels are sorted by
+     * priority and then by rank. Levels that differ only in their site keep their original order.
      */
     static <E> List<List<E>> split(List<E> elements, Function<E, Candidate<?>> candidate) {
         List<List<E>> levels = new ArrayList<>();
@@ -167,7 +176,9 @@ final class PriorityLevel<T> {
         return distinct;
     }
 
-    /** Returns the average failure rate of the members. */
+    /**
+     * Returns the average failure rate of the instances in this priority level.
+     */
     double failureRate() {
         double sum = 0;
         for (Member<T> member : members) {
@@ -177,9 +188,10 @@ final class PriorityLevel<T> {
     }
 
     /**
-     * Returns whether this level declines far more requests than another one, like an ingress that
-     * answers 404 because it lacks the route. Such a level reports no failures, but cannot take
-     * over the other's calls.
+     * Returns whether this priority level declines a far larger share of its requests than {@code
+     * other}. To decline a request is to answer without doing the work, as when an ingress returns
+     * 404 because it lacks the route. Such answers do not count as failures, but they show that
+     * this level cannot take over the calls of {@code other}.
      */
     boolean declinesMoreThan(PriorityLevel<?> other) {
         return declineRate() > other.declineRate() + HealthScore.MAX_EXTRA_DECLINE_RATE;
@@ -199,7 +211,8 @@ final class PriorityLevel<T> {
     }
 
     /**
-     * Advances the round robin, and returns the position of the next member that is not excluded.
+     * Advances the round robin, and returns the index in {@code members} of the next instance that
+     * is not excluded. If all instances are excluded, the exclusions are ignored.
      */
     int nextRoundRobin(Collection<Target> excluded, DoubleSupplier random) {
         InstanceRecord keeper = members.get(0).record;

@@ -8,8 +8,9 @@ import java.util.concurrent.TimeUnit;
  * Decides whether most of the calls to one service fail. Unlike {@link OutlierDetector}, it does
  * not compare instances with each other, so it also notices if all instances fail alike.
  *
- * <p>It counts the calls of each second in which there were any. So a service that is called once a
- * minute is judged by its last few calls, and a busy one by the last half minute. Thread-safe.
+ * <p>Calls are counted in one-second buckets, and seconds without calls take up no bucket. A
+ * service that is called once a minute is therefore judged by its last few calls, and a busy one by
+ * the last half minute. Thread-safe.
  */
 final class RecentCalls {
 
@@ -28,14 +29,14 @@ final class RecentCalls {
     private static final int MIN_FAILURES = 3;
 
     /**
-     * A service counts as recovered if most calls have succeeded within this period before its
-     * latest call.
+     * The length of the time window for detecting a recovery. The window ends with the latest call.
+     * The service counts as recovered if more than half of the calls in it succeeded.
      */
     private static final long RECOVERY_NANOS = 10 * SECOND_NANOS;
 
     /**
-     * A service counts as idle after this time without a call, or after twice the longest gap
-     * between its calls.
+     * The minimum time without a call after which a service counts as idle. For a rarely called
+     * service, the time is extended to twice the longest gap between its recent calls.
      */
     private static final long MIN_IDLE_NANOS = 30 * SECOND_NANOS;
 
@@ -82,9 +83,10 @@ final class RecentCalls {
     }
 
     /**
-     * Returns whether most recent calls have failed. The period examined ends with the latest call,
-     * and reaches back until it spans {@link #FAILING_NANOS} and contains {@link #MIN_FAILURES}
-     * failures.
+     * Returns whether more than half of the recent calls have failed. Calls are counted backwards
+     * from the latest one, until they cover at least {@link #FAILING_NANOS} and include at least
+     * {@link #MIN_FAILURES} failures. Returns false if there are not enough calls for that, or if
+     * the service has recovered or is idle.
      */
     synchronized boolean areFailing(long nowNanos) {
         if (seconds.isEmpty() || haveRecovered()) {

@@ -10,11 +10,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 
 /**
- * Schedules occasional trial calls to a priority level that gets no traffic because of failures, to
- * find out whether it has recovered. The lock of the caller guards it.
+ * Schedules occasional trial calls to a priority level that gets no traffic because its instances
+ * were failing. The trials show whether the instances have recovered. Guarded by the lock of the
+ * {@code Caller} that owns this object.
  *
- * <p>After a good trial, the next one follows at once and goes to the same instance, until it
- * counts as healthy again. So a recovery is confirmed soon, and a lasting failure costs few calls.
+ * <p>If a trial call succeeds, the next trial follows at once and goes to the same instance. This
+ * repeats until the instance counts as healthy again. A recovery is thus confirmed quickly, while
+ * an instance that keeps failing gets few calls.
  */
 final class RecoveryTrials {
     /**
@@ -56,8 +58,9 @@ final class RecoveryTrials {
     }
 
     /**
-     * Returns whether a trial call was already due earlier but was not made, because no failing
-     * instance was among the choices.
+     * Returns whether a trial call, which tests if a failing instance has recovered, is overdue.
+     * That happens if a trial was due on an earlier call, but no failing instance was eligible for
+     * that call.
      */
     boolean isOverdue() {
         return callsUntilTrial < 0;

@@ -84,8 +84,11 @@ public final class Route {
     }
 
     /**
-     * Returns a copy of this route that shows where a {@link Caller} actually sends calls, given
-     * the instances that it cannot reach and its current failover.
+     * Returns a copy of this route that shows where a {@link Caller} actually sends calls.
+     *
+     * @param called the addresses to which the caller sends calls
+     * @param ejected the addresses to which the caller cannot connect
+     * @param failover the share of its calls that goes to other sites, or empty if none do
      */
     Route asCalled(Set<Target> called, Set<Target> ejected, Optional<Failover> failover) {
         Set<CatalogEntry> listed = new HashSet<>(entries);
@@ -131,8 +134,8 @@ public final class Route {
          */
         DRAINING("it is about to stop or to go out of service"),
         /**
-         * Most calls to the instances of this priority fail, so calls go to instances of another
-         * priority that perform better.
+         * Most calls to this instance and the others with the same routing priority fail. Calls
+         * therefore go to instances of another priority that perform better.
          */
         FAILING("most calls to it have failed"),
         /**
@@ -175,9 +178,9 @@ public final class Route {
     }
 
     /**
-     * Returns the instances to call, in the order of the catalog. Empty if there is none. Each
-     * should get an equal part of the calls, so the ingress of another site may be listed several
-     * times, with different ids.
+     * Returns the instances to call, in the order of the catalog, or an empty list if there are
+     * none. Calls should be spread evenly over the list. Another site's ingress proxy stands for
+     * several instances, so it may be listed several times, with different ids.
      */
     public List<Instance> instances() {
         return instances;

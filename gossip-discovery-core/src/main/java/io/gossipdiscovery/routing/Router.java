@@ -52,8 +52,9 @@ import java.util.stream.Stream;
  */
 public final class Router {
     /**
-     * Limits the cached routes of services that do not exist, or no longer do. The cache is cleared
-     * when it has this many more entries than the catalog's services can account for.
+     * The number of cache entries allowed beyond those needed for the services in the catalog.
+     * Extra entries come from lookups of unknown services and from services that have disappeared.
+     * Above this limit, the whole route cache is cleared.
      */
     private static final int MAX_OUTDATED = 64;
 
@@ -75,7 +76,10 @@ public final class Router {
     private final boolean failsOver;
     private final Map<String, Cached> cache = new ConcurrentHashMap<>();
 
-    /** A route, and the lists of the catalog that it was made from. */
+    /**
+     * A cached route, together with the catalog entries and port check results from which it was
+     * computed.
+     */
     private record Cached(
             List<CatalogEntry> live,
             List<CatalogEntry> dead,
@@ -170,10 +174,11 @@ public final class Router {
         List<Candidate<CatalogEntry>> candidates = new ArrayList<>();
         for (CatalogEntry entry : here) {
             Reason reason = reasons.get(entry);
-            // A suspect or dead instance whose port still answers is probably running. Rank all
-            // such instances equally, so that they share the calls. Do not do this for another
-            // site: its instances all become suspect at once, and the first to pass its port check
-            // would briefly get all calls.
+            // A suspect or dead instance whose port still answers is probably running. Give all
+            // such instances the rank of a suspect instance, so that they share the calls.
+            // Instances of another site keep their rank, because they all become suspect at once.
+            // If they were promoted too, the first one to pass its port check would briefly get all
+            // calls.
             boolean sharesCalls = entry.site().isEmpty() && isAnswering(entry, reason, checks);
             add(candidates, entry, sharesCalls ? Reason.SUSPECT : reason, "");
         }
@@ -193,10 +198,12 @@ public final class Router {
     }
 
     /**
-     * Promotes instances that are flapping, or suspect or dead but still answering on their port,
-     * to healthy if they outnumber the healthy ones. This keeps the few healthy instances from
-     * being overloaded. Suspect and dead instances are not promoted if no instance is healthy, so
-     * that calls can fail over to another site.
+     * Treats doubtful instances as healthy if they outnumber the healthy ones, which could
+     * otherwise be overloaded. An instance is doubtful if it is flapping, or if it is suspect or
+     * dead but its port still answers.
+     *
+     * <p>If no instance is healthy, this applies only to the flapping ones. Suspect and dead
+     * instances then do not keep calls from failing over to another site.
      */
     private static void applyPanicThreshold(
             List<CatalogEntry> entries,
@@ -225,8 +232,8 @@ public final class Router {
     }
 
     /**
-     * Returns the reason to report if an instance gets no calls. For an instance without any
-     * problem, that is {@link Reason#STANDBY}.
+     * Returns the condition that may keep an instance from getting calls, for example that it is
+     * draining. Returns {@link Reason#STANDBY} if nothing is wrong with the instance.
      */
     private Reason reason(CatalogEntry entry, Map<Instance, PortStatus> checks) {
         if (!filter.test(entry.instance())) {
@@ -259,10 +266,11 @@ public final class Router {
             @Nullable Reason reason,
             String site) {
         Priority priority = site.isEmpty() ? Priority.HEALTHY : Priority.STANDBY;
-        // This value identifies the process behind the instance, and the load balancer resets its
-        // statistics when it changes. Normally it is the node's id. An instance announced on behalf
-        // of another process can move between nodes without restarting, so it is identified by the
-        // version number of its announcement.
+        // The load balancer resets an instance's statistics when the instance's process changes.
+        // Normally, the node id identifies that process. That does not work if a node, such as a
+        // bridge, announces the instance for another process, because a different node can take
+        // over while the process keeps running. In that case, use the version number of the
+        // announcement.
         Object process = entry.hold().<Object>map(CatalogEntry.Hold::claim).orElse(entry.node());
         Candidate<CatalogEntry> candidate =
                 Candidate.of(entry, priority).withSite(site).withProcess(process);

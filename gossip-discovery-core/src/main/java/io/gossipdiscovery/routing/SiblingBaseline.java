@@ -41,7 +41,10 @@ final class SiblingBaseline {
     final DecayingCounter recentCalls = new DecayingCounter();
     final DecayingCounter recentBadCalls = new DecayingCounter();
 
-    /** The number of consecutive failed calls across all instances of the group. */
+    /**
+     * The number of consecutive failed calls, counted across all instances of the service that
+     * share this site and API version.
+     */
     long faultsInARow;
 
     private double usualNanos;

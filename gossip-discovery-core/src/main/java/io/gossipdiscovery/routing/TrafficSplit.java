@@ -20,13 +20,19 @@ final class TrafficSplit {
 
     /**
      * Returns the fraction of the calls that each priority level gets. The fractions add up to 1.
+     * They are computed in three steps.
      *
-     * <p>Initially, the calls go to the first level, supplemented with standby instances if it has
-     * too few. The share of each failing instance then moves to an unused healthy instance, unless
-     * that instance's level fails about as often. If all levels fail alike, no calls move. Finally,
-     * a site that is being drained passes part of its share to another level.
+     * <p>First, the calls are assigned to the first level. If it has fewer than {@code needed}
+     * instances, standby instances from later levels make up the difference.
      *
-     * @param needed the number of healthy instances that can take all calls
+     * <p>Second, the share of each failing instance moves to a healthy instance that has no share
+     * yet. It does not move to a level with a similar failure rate, so nothing moves if all levels
+     * fail equally often.
+     *
+     * <p>Third, a site whose weight was lowered in order to drain it passes part of its share to
+     * another level.
+     *
+     * @param needed the number of healthy instances that are needed to handle all calls
      */
     static double[] of(List<? extends PriorityLevel<?>> levels, int needed, long nowNanos) {
         double[] shares = new double[levels.size()];
@@ -51,9 +57,10 @@ final class TrafficSplit {
     }
 
     /**
-     * If the level at index {@code from} belongs to a site that is being drained, reduces its share
-     * of the calls to the site's weight and gives the rest to another level. Levels later in the
-     * failover order are preferred, because the earlier ones are already short of instances.
+     * Moves calls away from the priority level at index {@code from} if an operator has lowered the
+     * weight of its site. For example, at a weight of 30, the level keeps 30 % of its calls, and
+     * another priority level gets the rest. Levels later in the failover order are tried first,
+     * because the earlier ones are already short of instances.
      */
     private static void applySiteWeight(
             List<? extends PriorityLevel<?>> levels, int from, double[] shares) {
@@ -103,9 +110,9 @@ final class TrafficSplit {
     }
 
     /**
-     * Returns the priority level to which the calls of {@code own} should fail over. If all
-     * instances of {@code own} are failing, this is a level that fails clearly less often.
-     * Otherwise, or if there is no such level, it is {@code own} itself.
+     * Returns the priority level that should take the calls meant for the level {@code own}.
+     * Normally that is {@code own} itself. Another level is returned only if all instances of
+     * {@code own} are failing and the other level has a clearly lower failure rate.
      */
     static <T> PriorityLevel<T> substitute(
             List<PriorityLevel<T>> levels, PriorityLevel<T> own, long nowNanos) {

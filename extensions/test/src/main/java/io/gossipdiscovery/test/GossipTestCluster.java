@@ -75,11 +75,12 @@ public interface GossipTestCluster extends AutoCloseable {
     void awaitConverged();
 
     /**
-     * Waits until each running node, including the application's, lists exactly the instances of
-     * the nodes that it can reach, and suspects none of them. A node that can reach no other may
-     * keep its old list; it only has to notice that it is isolated.
+     * Waits until every running node, including the application's node, is up to date. A node is up
+     * to date if it lists exactly the instances of the nodes that it can reach, and suspects none
+     * of those nodes. A node that is cut off from all others may keep its old list; it only has to
+     * notice that it is isolated.
      *
-     * @throws IllegalStateException if this takes longer; the message lists the differences
+     * @throws IllegalStateException if the timeout expires; the message lists the differences
      */
     void awaitConverged(Duration timeout);
 

@@ -15,7 +15,10 @@ public final class SerialExecutor implements Executor {
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private boolean isRunning;
 
-    /** Creates an executor for a pool that does not run tasks on the calling thread. */
+    /**
+     * Creates an executor that runs its tasks in the given pool. The pool must never run a task on
+     * the thread that submits it.
+     */
     public SerialExecutor(Executor pool) {
         this.pool = pool;
     }

@@ -20,7 +20,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Passes events to its subscribers on one thread. Thread-safe. */
+/**
+ * An {@link EventQueue} that calls all of its subscribers on a single thread. Thread-safe.
+ */
 public final class SubscriberQueue implements EventQueue {
     /**
      * Maximum number of publishers with a pending notification about lost events. At the limit, the
@@ -123,8 +125,9 @@ public final class SubscriberQueue implements EventQueue {
             try {
                 all = List.copyOf(losses.values());
             } finally {
-                // Clear the map even if copying it throws. This method is scheduled only when a
-                // loss is added to an empty map, so otherwise it would never run again.
+                // Clear the map even if copying it throws. This method is scheduled only when an
+                // EventsLost notification is added to the empty map. If entries were left behind,
+                // it would never be scheduled again.
                 losses.clear();
             }
         }

@@ -23,9 +23,10 @@ public final class CatalogKeeper {
     private final PortChecks checks = new PortChecks();
 
     /**
-     * Maps each departure of a node to the time at which it was noticed. Only nodes that announced
-     * instances for other processes or links to other sites are tracked. After {@link
-     * MemberCatalog#ORPHAN_TIME}, those instances are marked as suspect and the entry is removed.
+     * The time at which each departure of a node was noticed. A departure is tracked only if the
+     * node had links to other sites or announced instances on behalf of other processes. After
+     * {@link MemberCatalog#ORPHAN_TIME}, the instances that it announced are marked as suspect, and
+     * the map entry is removed.
      */
     private final Map<MemberCatalog.HolderEnd, Long> endedNanos = new HashMap<>();
 

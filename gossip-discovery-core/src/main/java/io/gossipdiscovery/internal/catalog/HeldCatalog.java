@@ -78,11 +78,13 @@ final class HeldCatalog {
     private final SiteCatalog sites;
 
     /**
-     * One node's announcement or withdrawal of a {@link HeldInstance}.
+     * One node's announcement or withdrawal of a {@link HeldInstance}. An announcement may stay in
+     * the catalog after the node has stopped making it.
      *
-     * @param end the event, such as the node's death, after which the node stopped announcing the
-     *     instance, or null if it still does
-     * @param isOld whether the instance is no longer announced and has been demoted to suspect
+     * @param end the event that ended the announcement, such as the node's death, or null if the
+     *     node still announces the instance
+     * @param isOld whether the instance has been marked as suspect because the announcement has
+     *     ended, for example after the grace period that follows the node's death
      */
     private record Copy(
             NodeId holder,
@@ -183,12 +185,13 @@ final class HeldCatalog {
     }
 
     /**
-     * Selects the links to other sites that stay in the catalog although the nodes that ran them
-     * are gone. Without a link, the catalog would not list that site's instances.
+     * Selects which links of departed nodes stay in the catalog. They are kept because the catalog
+     * lists another site's instances only while it has a link to that site.
      *
-     * <p>A link is dropped once its node has restarted and announces it again. After {@link
-     * MemberCatalog#ORPHAN_TIME}, only the latest link to each site is kept, and only while the
-     * catalog has {@linkplain CatalogEntry#isOrphan orphaned} instances of that site.
+     * <p>A link is dropped once its node has restarted and announces it again. Among the links
+     * whose nodes have been gone for {@link MemberCatalog#ORPHAN_TIME}, only the latest one to each
+     * site is kept. That link is dropped too once the catalog has no {@linkplain
+     * CatalogEntry#isOrphan orphaned} instances of the site.
      */
     private List<EndedLink> stillNeeded(List<EndedLink> ended, List<Site.Link> live) {
         List<EndedLink> needed = new ArrayList<>();
@@ -253,9 +256,10 @@ final class HeldCatalog {
             MemberCatalog.HolderEnd end = new MemberCatalog.HolderEnd(it);
             if (speaking.contains(it.id())) {
                 // A member may stop announcing an instance merely because it cannot reach it. Such
-                // an instance may still be running, so keep it as an orphan. The constructor
-                // discards the orphan if the member still announces the instance or has explicitly
-                // withdrawn it.
+                // an instance may still be running, so keep it as an orphan: an entry that stays in
+                // the catalog although its member no longer announces it. The HeldCatalog
+                // constructor discards this entry if the member does still announce the instance,
+                // or has explicitly withdrawn it.
                 it.held().stream()
                         .filter(held -> isDoubted(held, next.getOrDefault(it.id(), it)))
                         .forEach(held -> nextOrphans.add(Copy.orphan(held, end, true)));
@@ -315,8 +319,9 @@ final class HeldCatalog {
     /**
      * Removes obsolete {@linkplain CatalogEntry#isOrphan orphans}, which are instances that no node
      * announces any more. An orphan is obsolete if a member now uses its host and port. An orphan
-     * that is already marked as suspect is also obsolete if its former node has a {@linkplain
-     * #isSuccessor successor}, which would announce the instance if it existed.
+     * that is already marked as suspect is also obsolete if a member has {@linkplain #isSuccessor
+     * taken over} from the node that announced it. That member would announce the instance if it
+     * still existed.
      */
     HeldCatalog withoutReplacedOrphans(List<Member> changed, List<Member> all) {
         if (orphans.isEmpty()) {
@@ -361,10 +366,10 @@ final class HeldCatalog {
         if (site.isEmpty()) {
             return isRestart && orphan.isBeside();
         }
-        // The instance runs in another site, so a member with a working link to that site is a
-        // successor. The site may also have been removed from the configuration. In that case, the
-        // successor is the restarted node, or a member that links to another of the old node's
-        // sites.
+        // The instance was imported from another site, so the member has taken over if it has a
+        // working link to that site. If it has no link to that site at all, the site may have been
+        // removed from the configuration. The member has then taken over if it is the departed node
+        // after a restart, or if it links to one of that node's other sites.
         return stateOfLink(member, site.get())
                 .map(it -> it == SiteLink.State.LINKED || it == SiteLink.State.EXPORT_ONLY)
                 .orElseGet(
@@ -403,9 +408,9 @@ final class HeldCatalog {
     }
 
     /**
-     * Returns the node departures for which the grace period {@link MemberCatalog#ORPHAN_TIME} is
-     * still running. A departure is included only if the catalog still has instances or site links
-     * that the node announced.
+     * Returns the recent deaths, departures and restarts of nodes whose announced instances or site
+     * links are still in the catalog. Each is included until {@link MemberCatalog#ORPHAN_TIME} has
+     * passed and the node's instances have been marked as suspect.
      */
     List<MemberCatalog.HolderEnd> ends() {
         return Stream.concat(
@@ -447,8 +452,8 @@ final class HeldCatalog {
     }
 
     /**
-     * Returns the highest-ranking announcement or withdrawal of an instance by a node other than
-     * {@code self}, or null if there is none.
+     * Returns another node's announcement or withdrawal of an instance, or null if there is none.
+     * If several nodes other than {@code self} have one, returns the first in {@link #RANK} order.
      */
     @Nullable HeldInstance ofOthers(Instance.Key key, NodeId self) {
         for (Copy copy : copies.getOrDefault(key, List.of())) {

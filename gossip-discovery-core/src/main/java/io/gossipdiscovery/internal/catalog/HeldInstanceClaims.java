@@ -110,8 +110,9 @@ public final class HeldInstanceClaims {
     }
 
     /**
-     * Stops announcing an instance from this node, without affecting the announcements of other
-     * nodes. An earlier {@link #withdraw} stays in effect.
+     * Stops announcing an instance from this node. Unlike {@link #withdraw}, which removes the
+     * instance from all catalogs, this does not affect other nodes that announce it. Does nothing
+     * if this node has already withdrawn the instance.
      */
     public boolean release(Instance.Key key) {
         return get(key).isPresent() && remove(key);
@@ -150,8 +151,9 @@ public final class HeldInstanceClaims {
     }
 
     /**
-     * Drops this node's announcement or withdrawal of an instance if another node has published one
-     * with a higher version number.
+     * Drops each of this node's announcements and withdrawals that is outdated, because another
+     * node has published a higher version number for the same instance. Returns whether any was
+     * dropped.
      */
     public boolean dropOutdated(MemberCatalog catalog, NodeId self) {
         boolean isChanged = false;

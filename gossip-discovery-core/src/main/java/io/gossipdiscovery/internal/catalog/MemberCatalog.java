@@ -43,9 +43,9 @@ public final class MemberCatalog implements Catalog {
             new MemberCatalog(0, Map.of(), HeldCatalog.EMPTY, Map.of(), Map.of(), Map.of());
 
     /**
-     * The grace period for instances that a node announced on behalf of other processes. This long
-     * after the node has died, left or restarted, they are marked as suspect, so that callers
-     * prefer other instances.
+     * The grace period for instances that a node announced on behalf of other processes. It begins
+     * when that node dies, leaves or restarts. When it ends, the instances are marked as suspect,
+     * so that callers prefer other instances.
      */
     public static final Duration ORPHAN_TIME = Duration.ofMinutes(2);
 
@@ -56,8 +56,9 @@ public final class MemberCatalog implements Catalog {
     static final int MAX_KEPT = 16_384;
 
     /**
-     * Represents one death, departure or restart of a node that announced instances on behalf of
-     * other processes.
+     * Records that a node died, left or restarted while it was announcing instances on behalf of
+     * other processes, as a bridge does. It identifies the instances to mark as suspect once {@link
+     * #ORPHAN_TIME} has passed.
      */
     public static final class HolderEnd {
         /** The last known state of the node before it went away. */
@@ -339,8 +340,9 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Returns the highest-ranking announcement or withdrawal of an instance by a node other than
-     * {@code self}, or null if there is none.
+     * Returns another node's announcement or withdrawal of an instance, or null if there is none.
+     * If several nodes other than {@code self} have one, returns the one that takes precedence in
+     * the catalog.
      */
     @Nullable HeldInstance heldByOthers(Instance.Key key, NodeId self) {
         return held.ofOthers(key, self);
@@ -435,9 +437,10 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Returns whether the member announces another process at the host and port of {@code other}.
-     * An instance of the same service does not count, because it may be the same application,
-     * registered both through gossip and through a Eureka bridge.
+     * Returns whether one of the instances that the member announces on behalf of other processes
+     * has the same host and port as {@code other}. An instance of the same service does not count,
+     * because it may be the same application, registered both through gossip and through a Eureka
+     * bridge.
      */
     private static boolean holdsAddressOf(Member member, Instance other) {
         return member.held().stream()

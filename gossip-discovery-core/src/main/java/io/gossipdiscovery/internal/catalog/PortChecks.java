@@ -23,9 +23,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Checks instances whose state gossip cannot confirm by connecting to their ports. A failed check
- * marks an instance as unreachable, so that it gets no calls. The instance counts as stopped if its
- * port refuses the connection, or keeps timing out while this node reaches others.
+ * Schedules and evaluates port checks. When gossip cannot tell whether an instance is running, the
+ * node checks it by connecting to its port. A failed check marks the instance as unreachable, so
+ * that it gets no calls. The instance counts as stopped if its port refuses the connection, or
+ * keeps timing out while this node can reach other ports or peers.
  *
  * <p>If many ports fail at once, this node's own network is the likelier cause, so no instance is
  * marked as unreachable or stopped. This class has no clock, does no I/O and is not thread-safe.
@@ -88,7 +89,10 @@ public final class PortChecks {
         long dueNanos;
         boolean isChecking;
 
-        /** The result of the latest conclusive check. */
+        /**
+         * The result of the latest check. Checks that say nothing about the port are ignored: local
+         * errors, and timeouts while this process was paused.
+         */
         Result last = Result.LOCAL_ERROR;
 
         int silences;
@@ -100,15 +104,17 @@ public final class PortChecks {
         boolean hasRefused;
 
         /**
-         * Whether a successful connection no longer shows that the instance is running, because a
-         * proxy or another program may be answering. This is set once a check has failed, or once a
-         * newly registered instance has probably replaced this one.
+         * Whether a proxy or another program may be answering at this port instead of the instance.
+         * If so, a successful connection does not show that the instance is running. This is set
+         * once a check has failed, or once a newly registered instance has probably replaced this
+         * one.
          */
         boolean isDiscredited;
 
         /**
-         * If the port has refused a connection, the time at which its instances are considered
-         * stopped. It lies in the future while a firewall has yet to be ruled out as the cause.
+         * The time from which the instances at this port count as stopped, if the port has refused
+         * a connection. Normally this is the time of the refusal. If a firewall may have caused the
+         * refusal, it is {@link #REFUSAL_NANOS} later.
          */
         long finalNanos;
 
@@ -191,12 +197,13 @@ public final class PortChecks {
     }
 
     /**
-     * Discards the failed checks of a site if so many fail that this node's own network is the
-     * likely cause.
+     * Discards failed port checks if so many fail that this node's own network is the likely cause.
+     * The ports of each site are evaluated separately.
      *
      * <p>Timeouts are discarded if at least two ports time out, and these outnumber the reachable
-     * ports and peers of the site. A refused connection is stronger evidence, so refusals are
-     * discarded only if there are several and nothing in the site is reachable.
+     * ports and peers of the site. A refused connection is stronger evidence that an instance has
+     * stopped. Refusals are therefore discarded only if there are several and nothing in the site
+     * is reachable.
      */
     private void excuseIfManyFail() {
         Map<Optional<String>, List<Port>> sites =
@@ -214,9 +221,10 @@ public final class PortChecks {
     }
 
     /**
-     * Returns whether a refused connection to this port might be caused by a firewall around this
-     * node. That is possible if no peer in the port's site replies and at least {@link
-     * #MANY_REFUSALS} ports are being checked there.
+     * Returns whether a refused connection to this port may turn out to be caused by a firewall. It
+     * takes {@link #MANY_REFUSALS} refusing ports in one site to assume a firewall, so at least
+     * that many must be under observation there. In the local site, a firewall is ruled out as long
+     * as any peer replies.
      */
     private boolean mayBeFirewall(Port port) {
         return (port.site().isPresent() || peers == 0)
@@ -246,9 +254,10 @@ public final class PortChecks {
             if (port.hasRefused || port.silences > 0) {
                 port.entries.forEach(it -> verdicts.put(it.instance(), PortStatus.UNREACHABLE));
             } else if (port.last == Result.ACCEPTED && !port.isDiscredited) {
-                // An instance whose Eureka lease has expired is probably broken even though its
-                // port is open, so do not report it as answering. A network failure would not
-                // explain the expiry, because the Eureka bridge stops expiring leases in that case.
+                // Do not report an instance as answering if its Eureka lease has expired. It has
+                // stopped sending heartbeats, so it is probably broken even though its port is
+                // open. The network is unlikely to be the cause, because the Eureka bridge stops
+                // expiring leases during a network failure.
                 port.entries.stream()
                         .filter(it -> !hasExpired(it))
                         .forEach(it -> verdicts.put(it.instance(), PortStatus.ANSWERING));
@@ -262,11 +271,11 @@ public final class PortChecks {
     }
 
     /**
-     * Handles a newly registered instance by assuming that it replaces one of the service's
-     * instances whose ports are being checked. That old instance is no longer reported as
-     * answering.
+     * Assumes that a newly registered instance replaces an old instance of the same service, one
+     * that gossip can no longer confirm as running. The old instance is no longer reported as
+     * answering, even if its port accepts connections.
      *
-     * <p>This matters if a proxy keeps the ports of dead instances open. Each crash would then
+     * <p>This matters if a proxy keeps the ports of dead instances open. Each crash would otherwise
      * leave behind an instance that seems to answer, until these outnumber the live instances.
      */
     void replacedBy(Instance successor) {
@@ -285,7 +294,8 @@ public final class PortChecks {
 
     /**
      * Returns the instances that are considered stopped, because their port has refused a
-     * connection, or keeps timing out while this node reaches others.
+     * connection or keeps timing out. Timeouts count only while this node's own network seems to
+     * work, meaning that it has peers or can connect to another checked port.
      */
     Set<CatalogEntry> ended(long nowNanos) {
         boolean reachesOthers = reachesOthers();

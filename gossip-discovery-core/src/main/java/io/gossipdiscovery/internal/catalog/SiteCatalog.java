@@ -182,7 +182,10 @@ final class SiteCatalog {
         return home;
     }
 
-    /** Returns the names such as {@code orders--west} that appear in the list of services. */
+    /**
+     * Returns the names of the other sites' services that are to appear in the catalog's list of
+     * services. Each name has a site suffix, as in {@code orders--west}.
+     */
     List<String> listedNames() {
         return byQualifiedName.values().stream()
                 .filter(entries -> entries.stream().anyMatch(it -> remoteOf(it).isListed()))

@@ -44,9 +44,10 @@ public record KeyRing(List<EncryptionKey> keys) {
     }
 
     /**
-     * Returns a one-byte checksum of all keys except the first, with which peers can tell whether
-     * they have the same keys. The checksum is the sum of the keys' ids. The entry {@code plain}
-     * has id 0 and would not change the sum, so it counts with the first key's id.
+     * Returns a one-byte checksum of all keys except the first. Peers use it to tell whether they
+     * have the same keys. The checksum is the sum of the keys' ids. The entry {@code plain} (no
+     * encryption) has id 0, which would not change the sum, so the first key's id is added in its
+     * place.
      */
     int otherMarks() {
         int sum = 0;

@@ -73,7 +73,7 @@ public final class KeySource {
      * Returns the read-only key derived from each configured key, in the form used in the
      * configuration.
      *
-     * @throws IllegalArgumentException as {@link #readForClient}
+     * @throws IllegalArgumentException if {@link #readForClient} rejects the configured keys
      */
     public List<String> readOnlyTexts() {
         readForClient();
@@ -128,8 +128,8 @@ public final class KeySource {
             }
             problem = "";
         } catch (OutOfMemoryError e) {
-            // Swallow the error, which would otherwise cancel the periodic task, and reload the
-            // keys on the next run.
+            // Swallow the error, which would otherwise cancel the periodic task. Forget the keys
+            // that were read last, so that the next run sees a change and loads them again.
             latest = List.of();
         } catch (IllegalArgumentException e) {
             String message = String.valueOf(e.getMessage());
@@ -140,7 +140,10 @@ public final class KeySource {
         }
     }
 
-    /** Returns whether, with these keys, other machines can send packets without knowing a key. */
+    /**
+     * Returns whether the given key ring would leave this node unprotected. That is the case if the
+     * ring accepts unencrypted packets and other machines can reach the node.
+     */
     public boolean isUnprotected(KeyRing keys) {
         return keys.acceptsPlain() && !bind.isLoopback();
     }

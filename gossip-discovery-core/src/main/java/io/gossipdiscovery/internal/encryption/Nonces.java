@@ -18,7 +18,10 @@ import java.util.random.RandomGenerator;
  * show that the process may have been restored from a snapshot.
  */
 final class Nonces {
-    /** The size of a session id, from which the key of the session is derived. */
+    /**
+     * The size of a session id, which is the random part of a nonce. The key that encrypts a packet
+     * is derived from this id.
+     */
     static final int SESSION_BYTES = 16;
 
     /** The size of a session id and a packet counter. */
@@ -26,15 +29,17 @@ final class Nonces {
 
     /**
      * If the wall clock and the monotonic clock drift apart by more than this between two packets,
-     * the process may have been restored from a snapshot. New session ids are then generated to
-     * avoid reusing a nonce.
+     * the process may have been restored from a memory snapshot. Two processes restored from one
+     * snapshot would use the same nonces, so the random part of the nonces (the session id) is then
+     * generated anew.
      */
     private static final long MAX_DRIFT_MILLIS = 100;
 
     /**
-     * If a node has sent no UDP packet for this long, it may have been restored from a snapshot, so
-     * new session ids are generated. A node that has peers sends one in each probe interval.
-     * Read-only clients use only TCP, and keep their session.
+     * If a node has sent no UDP packet for this long, it generates new session ids to avoid reusing
+     * a nonce. A node with peers sends a UDP packet in every probe interval, so a long gap suggests
+     * that the process was restored from a snapshot. This rule does not apply to read-only clients,
+     * which use only TCP.
      */
     private static final long MAX_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 

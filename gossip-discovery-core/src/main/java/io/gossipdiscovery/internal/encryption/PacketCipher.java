@@ -144,8 +144,9 @@ public final class PacketCipher {
     }
 
     /**
-     * Returns whether the latest encrypted packet of a peer shows the same keys as this node has.
-     * False if no such packet has arrived. Thread-safe.
+     * Returns whether a peer has the same keys as this node, judging by the key ids in the header
+     * of the peer's latest encrypted packet. Returns false if no such packet has arrived.
+     * Thread-safe.
      */
     public boolean hasSameKeys(Address node) {
         KeyRing own = keys;
@@ -190,7 +191,8 @@ public final class PacketCipher {
             if (startsWith(packet, WireFormat.MAGIC) && !keys.acceptsPlain()) {
                 throw new InvalidPacketException(DropReason.NOT_ENCRYPTED);
             }
-            return packet; // the packet reader rejects packets from other programs
+            // Not encrypted; the packet reader checks whether it is gossip.
+            return packet;
         }
         if (packet.remaining() <= HEADER_BYTES + TAG_BYTES) {
             throw new InvalidPacketException(DropReason.TRUNCATED);

@@ -15,9 +15,10 @@ import java.util.function.Function;
  * Answers the queries that are encrypted with a {@linkplain EncryptionKey#readOnly read-only key}.
  * A node uses these keys nowhere else. Not thread-safe.
  *
- * <p>This class uses a separate {@link PacketCipher}. Session ids are visible on the network, so
- * with a shared cipher a read-only client could send packets under a member's session id. The
- * member's real packets would then be rejected as replays, or its keys misreported.
+ * <p>This class must not share the {@link PacketCipher} that handles the members' packets. A cipher
+ * tracks each sender by a session id, which is visible on the network, so a read-only client could
+ * copy a member's id. A shared cipher would then reject the member's real packets as replays, or
+ * give wrong information about which keys the member uses.
  */
 public final class ReadOnlyQueries {
     /**
@@ -72,11 +73,12 @@ public final class ReadOnlyQueries {
     }
 
     /**
-     * Returns the answer, encrypted with the key of the query. Returns null if the query is not
-     * encrypted with a read-only key of this node.
+     * Answers a query from a read-only client, and encrypts the answer with the same key as the
+     * query. Returns null if the query is not encrypted with one of this node's read-only keys.
      *
-     * @param answerer gets the decrypted query, and must change nothing
-     * @throws InvalidPacketException if the query is repeated, or if there are too many
+     * @param answerer creates the answer from the decrypted query. It must not change any state
+     * @throws InvalidPacketException if the query is a replay of an earlier one, or if the rate
+     *     limit for queries is exceeded
      */
     public @Nullable List<ByteBuffer> answer(
             ByteBuffer query, long nowNanos, Function<ByteBuffer, List<ByteBuffer>> answerer) {
@@ -112,7 +114,8 @@ public final class ReadOnlyQueries {
             if (e.reason() == DropReason.REPEATED) {
                 throw e;
             }
-            return null; // another key may have the same id
+            // Let the caller try the next key, because two keys can have the same id.
+            return null;
         }
     }
 

@@ -12,9 +12,13 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Derives the AES key of a session from its id with HKDF-Expand (RFC 5869 §2.3, with SHA-256). Each
- * session has a key of its own, so the limits of AES-GCM (NIST SP 800-38D §8) apply to one session,
- * and not to all processes that ever use the cluster's key. Not thread-safe.
+ * Derives the AES key of a session from the cluster key and the session id, using HKDF-Expand (RFC
+ * 5869 §2.3, with SHA-256). A session is a series of packets that one node sends under the same
+ * random id. Not thread-safe.
+ *
+ * <p>AES-GCM limits how many messages one key may encrypt (NIST SP 800-38D §8). With a key per
+ * session, that limit applies to each session rather than to all processes that ever use the
+ * cluster key.
  */
 final class SessionKeys {
 

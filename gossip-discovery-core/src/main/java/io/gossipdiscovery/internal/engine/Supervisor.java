@@ -44,13 +44,15 @@ public final class Supervisor {
      */
     public interface Owner {
         /**
-         * Abandons the work that was pending on the failed engine, then creates and starts a new
-         * engine.
+         * Replaces the node's engine (its event loop, sockets and protocol state) after a fatal
+         * error. Abandons the work that was pending on the failed engine, then creates and starts a
+         * new one.
          */
         Engine replace(Engine failed);
 
         /**
-         * Passes the node's state to the new engine. Called once the new engine accepts commands.
+         * Called once the {@link Engine} that {@link #replace} created accepts commands, so that
+         * the owner can pass the node's state to it.
          */
         void replaced();
     }
@@ -69,7 +71,10 @@ public final class Supervisor {
         this.owner = owner;
     }
 
-    /** Starts the first engine and its supervision. */
+    /**
+     * Starts the node's initial {@link Engine}, which runs the gossip protocol, and the thread that
+     * replaces the engine if it fails.
+     */
     public void start() {
         thread.setName("gossip-supervisor-" + engine.transport().port());
         thread.setDaemon(true);
@@ -83,7 +88,10 @@ public final class Supervisor {
         return engine;
     }
 
-    /** Queues a command. Returns false if it is ignored, because the engine has failed or ended. */
+    /**
+     * Queues a command for the {@link Engine} that currently runs the gossip protocol. If that
+     * engine has failed or stopped, ignores the command and returns false.
+     */
     public boolean command(Engine.Command command) {
         return engine.command(command);
     }

@@ -18,8 +18,9 @@ import java.util.function.LongSupplier;
  */
 public final class IncompatiblePeerLogger implements SwimListener {
     /**
-     * Maximum number of warnings in a {@link #PERIOD}. Further peers wait for a later period. In a
-     * cluster without a key, any sender can cause a warning.
+     * Maximum number of warnings in a {@link #PERIOD}. A peer whose warning is suppressed can still
+     * be logged in a later period. The limit is needed because anyone can trigger a warning if the
+     * cluster has no encryption key.
      */
     static final int MAX_WARNINGS = 16;
 
@@ -65,7 +66,10 @@ public final class IncompatiblePeerLogger implements SwimListener {
         }
     }
 
-    /** Returns why the node at an address cannot be understood, or null if no conflict is known. */
+    /**
+     * Returns a message that describes the protocol version mismatch with the node at the given
+     * address, or null if no mismatch was seen recently.
+     */
     public synchronized @Nullable String about(Address address) {
         for (Map.Entry<Address, Conflict> entry : conflicts.entrySet()) {
             Conflict conflict = entry.getValue();

@@ -144,9 +144,9 @@ final class MemberHistory {
      * @param before previous state of the member, or null if it is new or has restarted
      */
     private Status nextStatus(@Nullable Member before, Member after, Instant now) {
-        // For a newly discovered member, the current time is the start of its status only if it
-        // started after this node. An older member may have had its status for a long time, so the
-        // start is left unknown.
+        // Determine since when the member has had its status. For a newly discovered member that
+        // started after this node, use the current time. A member that started before this node may
+        // have had its status for a long time, so leave the time unknown.
         boolean sawStart = after.id().generation() >= history.self.generation();
         Instant since = before != null || sawStart ? now : null;
         if (before != null && before.status() == after.status()) {

@@ -96,7 +96,7 @@ public final class LocalServices {
      * If this method throws an exception, nothing changes.
      *
      * @throws IllegalArgumentException if the instances would be too many or too large, or if other
-     *     nodes would drop one
+     *     nodes would reject an added instance, for example because its host is not allowed
      * @throws IllegalStateException if this node has left or is closed
      */
     public void replace(Collection<Instance.Key> removed, Collection<Instance> added) {
@@ -138,8 +138,8 @@ public final class LocalServices {
     }
 
     /**
-     * Marks the instances that are UP as DRAINING. Other instances keep their status, because a
-     * draining instance can still receive calls.
+     * Marks the instances that are UP as DRAINING. Other instances keep their status. For example,
+     * marking a DOWN instance as DRAINING would make it eligible for calls again, as a last resort.
      */
     public synchronized void drain() {
         update(
@@ -222,8 +222,9 @@ public final class LocalServices {
      */
     private final class Held implements HeldInstances {
         /**
-         * The expired tombstones of withdrawn instances are removed at this interval, so that many
-         * removals are batched into one metadata update.
+         * A withdrawn instance leaves a deletion marker (tombstone) in this node's metadata.
+         * Expired markers are removed at this interval, so that many removals share one metadata
+         * update.
          */
         private static final long EXPIRY_SECONDS = 10;
 

@@ -194,7 +194,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
      */
     @Override
     public void askedForId(Address from) {
-        // Skip this request if a check is already running. The other node will repeat it.
+        // Do not start a second address check while one is running. The other node will ask for
+        // this node's id again, which gives another chance to check.
         if (!firstPeer.isDone() && addressCheck.isDone()) {
             addressCheck =
                     threads.background().submit(() -> reconsiderAddress(List.of(from), false));
@@ -209,8 +210,9 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         List<Address> others = new ArrayList<>(peerSearch.addresses());
         List<Address> peers = view.members().stream().skip(1).map(it -> it.id().address()).toList();
         if (peers.stream().anyMatch(others::contains)) {
-            // A seed has answered, so the route to it is known to work. Do not let seeds on other
-            // machines that have not answered influence which address this node advertises.
+            // The advertised address is chosen from the network routes to these addresses. A seed
+            // has answered, so its route is known to work. Ignore the seeds that have not answered,
+            // unless they are on this machine.
             others.removeIf(it -> !peers.contains(it) && !OwnAddresses.has(it));
         }
         others.addAll(peers);

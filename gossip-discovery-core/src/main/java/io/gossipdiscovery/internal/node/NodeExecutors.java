@@ -65,9 +65,9 @@ final class NodeExecutors {
     }
 
     /**
-     * Returns the executor that completes the futures of the application. If code of the
-     * application blocks one of its threads, it starts another. After {@link #close}, it runs tasks
-     * on the calling thread.
+     * Returns the executor that completes the futures which the node returns to the application.
+     * The executor starts an additional thread if an application callback blocks. After {@link
+     * #close}, tasks run on the calling thread.
      */
     Executor futures() {
         return futures;

@@ -38,14 +38,16 @@ import java.util.function.Predicate;
  */
 final class NodeMessaging implements Messaging {
     /**
-     * Publishing rate limit, measured as event size times number of peers. Allows bursts of four
-     * times this amount. Above the limit, {@link #publish} throws.
+     * The rate limit for published events, in bytes per second. The size of an event is counted
+     * once for each peer. Bursts of four times this amount are allowed. Above the limit, {@link
+     * #publish} throws an exception.
      */
     static final long BYTES_PER_SECOND = 8L << 20;
 
     /**
-     * The rate limit charges each event once per peer, but for at least this many peers. Otherwise,
-     * a node with few or no peers could publish almost without limit.
+     * The minimum number of peers that the rate limit assumes. An event's cost is its size times
+     * the number of peers, so without a minimum, a node with few or no peers could publish almost
+     * without limit.
      */
     private static final int MIN_MEMBERS = 8;
 
@@ -193,8 +195,8 @@ final class NodeMessaging implements Messaging {
     }
 
     /**
-     * Resets the count of unacknowledged events and cancels all pending questions. Called when the
-     * protocol restarts after a fatal error.
+     * Resets the byte count of unacknowledged events, and cancels all {@code ask} requests that are
+     * still waiting for answers. Called when the protocol restarts after a fatal error.
      */
     synchronized void reset() {
         queuedBytes.set(0);

@@ -103,8 +103,9 @@ final class PeerSearch {
     }
 
     /**
-     * Returns one line for each seed that is not a live member or uses a different encryption key.
-     * The line gives the seed and the reason, such as "connection refused".
+     * Describes the problems with the seeds. A seed has a problem if it uses a different encryption
+     * key, or if it is not a live member. Each line gives one seed and the reason, such as
+     * "connection refused".
      */
     List<String> explain() {
         Set<String> lines = new LinkedHashSet<>(); // several seeds can name the same address

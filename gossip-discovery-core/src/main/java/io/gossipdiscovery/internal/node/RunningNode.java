@@ -48,10 +48,10 @@ public final class RunningNode implements GossipDiscovery {
     }
 
     /**
-     * Starts a node on any network, such as one in memory.
+     * Starts a node on the given network implementation, such as an in-memory network for tests.
      *
-     * @param seeds used instead of those in the settings
-     * @param listeners run on the event loop, so they must return at once
+     * @param seeds the seeds to use instead of those in {@code config}
+     * @param listeners the protocol listeners, which run on the event loop and must return at once
      */
     public static GossipDiscovery start(
             NodeConfig config, SeedSource seeds, Network network, SwimListener... listeners) {

@@ -14,7 +14,10 @@ import java.util.TreeMap;
 
 /** Formats this node's version, settings, health and counters for diagnostics. Omits secrets. */
 final class SelfDescription {
-    /** Name of the built-in question that every node answers with its {@link #settings}. */
+    /**
+     * The name of the built-in {@code Messaging.ask} request that every node answers with its
+     * {@link #settings}.
+     */
     static final String QUESTION = "gossip-discovery.settings";
 
     private SelfDescription() {}

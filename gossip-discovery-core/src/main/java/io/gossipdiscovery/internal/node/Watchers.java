@@ -16,13 +16,14 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Callbacks of the application that receive new snapshots, such as catalogs. Thread-safe.
+ * Manages the watchers, which are application callbacks that receive new snapshots, such as
+ * catalogs. Thread-safe.
  *
- * <p>A watcher brings three pieces of application code: the supplier of its snapshot, the consumer,
- * and the executor that runs both. Each of them may block or throw, so {@link #changed} calls none
- * of them. It only starts a task in the node's pool, which hands the call to the watcher's
- * executor. Each watcher has at most one call that waits or runs, so a slow watcher skips snapshots
- * and occupies at most one thread.
+ * <p>A watcher consists of a snapshot supplier, a consumer, and an executor that runs both. All
+ * three are application code and may block or throw, so {@link #changed} invokes none of them. It
+ * only starts a task in the node's thread pool, which submits the notification to the watcher's
+ * executor. At most one notification per watcher is pending or running, so a slow watcher skips
+ * snapshots and occupies at most one thread.
  */
 final class Watchers {
     /**

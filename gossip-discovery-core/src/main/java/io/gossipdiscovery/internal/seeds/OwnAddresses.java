@@ -20,8 +20,9 @@ public final class OwnAddresses {
     private static final Logger log = BackgroundLog.getLogger(OwnAddresses.class);
 
     /**
-     * Addresses for finding this machine's default route. They are reserved for documentation, so
-     * no more specific route should match them.
+     * Dummy destinations for finding this machine's default route. They are from the IP ranges that
+     * are reserved for examples (RFC 5737 and RFC 3849), so only the default route should match
+     * them.
      */
     private static final List<Address> ANYWHERE =
             List.of(Address.of("203.0.113.1", 9), Address.of("2001:db8::1", 9));
@@ -39,10 +40,11 @@ public final class OwnAddresses {
     }
 
     /**
-     * Returns the distinct local addresses that this machine would use to reach the given
-     * addresses, without sending a packet. Local addresses that are themselves in the given list
-     * come first, because other nodes already know them. Addresses that other machines cannot use
-     * are omitted.
+     * Returns the source addresses that this machine would use to reach the given destinations. No
+     * packet is sent. The result omits duplicates, and addresses that other machines cannot use.
+     *
+     * <p>If a destination is one of this machine's own addresses, it comes first in the result,
+     * because other nodes already know that address.
      */
     public static List<Address> addressesTowards(List<Address> others) {
         return others.stream()

@@ -99,12 +99,13 @@ public final class Seeds implements SeedSource {
     }
 
     /**
-     * Starts a lookup of each source whose previous lookup has ended, so that a source that blocks
-     * delays no other one.
+     * Looks up each seed source in a separate task, so that a source that blocks does not delay the
+     * others. A source is skipped if its previous lookup is still running.
      *
      * @param executor runs the lookups
-     * @param found gets all known addresses now and after each lookup, one call at a time. It gets
-     *     an empty list only if all sources have answered. It must not block
+     * @param found receives all known addresses, once immediately and again after each lookup. An
+     *     empty list is reported only after all sources have answered. This callback is never
+     *     invoked concurrently, and must not block
      */
     public void resolve(Executor executor, Consumer<List<Address>> found) {
         report(found);

@@ -57,7 +57,8 @@ record SrvSeed(String name, String servers) implements SeedSource {
         for (Object each : Collections.list(records.getAll())) {
             String[] fields = each.toString().split(" ");
             String target = fields[3].replaceFirst("\\.$", "");
-            if (!target.isEmpty() && !fields[2].equals("0")) { // "." means: service not available
+            // An empty target means "no service".
+            if (!target.isEmpty() && !fields[2].equals("0")) {
                 hosts.add(HostSeed.of(target + ":" + fields[2]));
             }
         }

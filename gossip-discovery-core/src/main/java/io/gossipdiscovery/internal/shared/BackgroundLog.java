@@ -46,7 +46,10 @@ public final class BackgroundLog {
 
     private BackgroundLog() {}
 
-    /** Returns a logger that passes its lines to SLF4J's logger for this class. */
+    /**
+     * Returns a logger that queues its lines. A background thread writes them to the SLF4J logger
+     * for {@code type}.
+     */
     public static Logger getLogger(Class<?> type) {
         return new QueueingLogger(LoggerFactory.getLogger(type));
     }
@@ -84,8 +87,9 @@ public final class BackgroundLog {
         } catch (RejectedExecutionException e) {
             return false;
         } catch (OutOfMemoryError e) {
-            // No thread can be started, so log on the calling thread. This line may be the only
-            // report of that problem.
+            // The JVM cannot start the logging thread, so log on the calling thread. The message
+            // must not be dropped, because it may be the only report that the JVM has run out of
+            // threads.
             task.run();
         }
         return true;
@@ -139,7 +143,9 @@ public final class BackgroundLog {
                     MessageFormatter.basicArrayFormat(pattern, arguments));
         }
 
-        /** Handles a line from the fluent API, which can have key-value pairs. */
+        /**
+         * Logs an event from SLF4J's fluent API, including its key-value pairs.
+         */
         @Override
         public void log(LoggingEvent event) {
             LoggingEventBuilder line =

@@ -29,10 +29,11 @@ public final class SecretFile {
     private boolean hasWarned;
 
     /**
-     * Creates the reader of one file.
+     * Creates a reader for one file.
      *
-     * @param description stands for the file in messages, and names its setting
-     * @param error creates the exception for a message
+     * @param description how error messages refer to the file, including the setting that
+     *     configures it
+     * @param error creates the exception to throw from an error message
      */
     public SecretFile(
             String name, String description, Function<String, IllegalArgumentException> error) {

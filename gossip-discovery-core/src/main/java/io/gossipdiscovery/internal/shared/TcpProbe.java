@@ -106,8 +106,9 @@ public final class TcpProbe implements AutoCloseable {
     }
 
     /**
-     * Does the same as {@link #of}, and then {@linkplain #awaitServer waits} until the program
-     * reacts. The timeout applies to each of the two steps.
+     * Connects as {@link #of} does, and then {@linkplain #awaitServer waits} for the server to send
+     * data or close the connection. This shows that the server process is responsive. The timeout
+     * applies separately to connecting and to waiting.
      */
     public static Result ofProgram(String host, int port, boolean isSecure, Duration timeout) {
         if (isBehindProxy(host, port, isSecure)) {
@@ -139,7 +140,8 @@ public final class TcpProbe implements AutoCloseable {
             if (Result.ofConnection(socket.getLocalSocketAddress(), address) == Result.ACCEPTED) {
                 return Result.ACCEPTED;
             }
-            socket.setSoLinger(true, 0); // skip TIME_WAIT, so a server can bind the port
+            // Connected to itself: free the port at once.
+            socket.setSoLinger(true, 0);
             socket.close();
             failure = new ConnectException("Connection refused");
         } catch (IOException e) {
@@ -159,8 +161,8 @@ public final class TcpProbe implements AutoCloseable {
     }
 
     /**
-     * Returns the socket, which is connected if the port has accepted it, for example to try a TLS
-     * handshake.
+     * Returns the probe's socket, for example to try a TLS handshake on it. The socket is connected
+     * only if the probe has succeeded.
      */
     public Socket socket() {
         return socket;

@@ -8,8 +8,8 @@ import io.gossipdiscovery.internal.swim.sync.Joiner;
 
 /**
  * Delays this node's departure from the cluster until all members have acknowledged the application
- * events that it published. If the node is still joining, it waits for that too, so that the events
- * can be delivered.
+ * events that it published. A node that is still joining first waits for the join to finish, so
+ * that the events can be delivered.
  */
 final class GracefulLeave {
     /**

@@ -108,9 +108,10 @@ final class PacketHandler {
         }
         Address source = packet.sender().address();
         if (packet.message() instanceof Message.Replaced && members.get(source) == null) {
-            // This node pinged a member that it had removed from its list, and a different process
-            // answered from that address. Drop the reply, because that process may belong to
-            // another cluster. If the member was removed long ago, also stop pinging its address.
+            // This node pinged a former member, but a different process now uses that address and
+            // has replied. Drop the reply, because nothing shows that the new process is meant to
+            // join this cluster. If the former member was removed long ago, also stop pinging its
+            // address.
             if (members.former().mayBeReused(source)) {
                 members.former().remove(source);
             }
@@ -170,7 +171,8 @@ final class PacketHandler {
             }
         }
         if (repeatsRefutedSuspicion) {
-            sender.sendOwnStatus(packet.sender()); // the sender missed our refutation
+            // Tell the sender again that we are alive.
+            sender.sendOwnStatus(packet.sender());
         }
         sync.fetchMetadata(packet);
         sync.addSender(packet);
@@ -178,8 +180,8 @@ final class PacketHandler {
 
     /**
      * Answers a read-only client, which queries the cluster without joining it. Returns the reply
-     * packets, or an empty list if the request is invalid. If this node does not know the request
-     * or its version, the reply is a version notice.
+     * packets, or an empty list if the request is invalid. If this node does not know the request's
+     * type or protocol version, it replies with the protocol versions that it supports.
      */
     List<ByteBuffer> answerReader(Address from, ByteBuffer bytes, NodeHistorySource historySource) {
         try {

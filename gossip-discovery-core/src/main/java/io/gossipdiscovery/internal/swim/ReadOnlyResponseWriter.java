@@ -66,8 +66,8 @@ final class ReadOnlyResponseWriter {
      * Returns the packets that tell a read-only client about members: their status and their latest
      * UDP and TCP traffic with this node.
      *
-     * @param about address of the one member, to include its history. If null, the answer covers
-     *     the other members of the cluster and omits their histories
+     * @param about the address of a single member to describe, including its history. If null, the
+     *     answer describes this node's peers without their histories
      * @param history looks up what happened to the member at an address
      */
     List<ByteBuffer> details(@Nullable Address about, Function<Address, List<String>> history) {

@@ -189,7 +189,8 @@ public final class Swim {
                     .memberChanged(change); // detect that a network partition has healed
             gossiper.memberChanged(change); // gossip the change
             failureDetector.memberChanged(change); // schedule the timeout of a suspicion
-            sync.memberChanged(change); // while joining, sync new members with a seed
+            // While nodes join, send our changed metadata to a seed.
+            sync.memberChanged(change);
             joiner.memberChanged(change); // schedule attempts to find lost peers again
             applicationMessages.memberChanged(change); // update the recipients of events
             Member before = change.before();
@@ -309,11 +310,12 @@ public final class Swim {
     }
 
     /**
-     * Starts leaving the cluster. Calls {@link SwimListener#leaveCompleted} once all copies of the
-     * leave message are sent. The node stops probing and syncing, but still answers requests.
+     * Starts leaving the cluster. The node first waits for the members to acknowledge the
+     * application events that it has published. It then sends its leave message several times, and
+     * calls {@link SwimListener#leaveCompleted}. A leaving node stops probing and syncing, but
+     * still answers requests.
      *
-     * @param waitNanos maximum time to wait first, until the members have confirmed this node's
-     *     events
+     * @param waitNanos the maximum time to wait for the acknowledgements
      */
     public void leave(long nowNanos, long waitNanos) {
         setTime(nowNanos);

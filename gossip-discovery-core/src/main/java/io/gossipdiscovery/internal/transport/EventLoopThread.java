@@ -23,8 +23,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The event loop of one node, with one daemon thread. Other nodes in the JVM and the web server of
- * the application have their own, so they cannot delay it. Thread-safe.
+ * The event loop of one node, which runs on one daemon thread. The thread is not shared with other
+ * nodes in the JVM or with the application's web server, so their work cannot delay this node.
+ * Thread-safe.
  */
 public final class EventLoopThread implements Executor, AutoCloseable {
     /** Maximum time that {@link #close} waits for the thread to end. */

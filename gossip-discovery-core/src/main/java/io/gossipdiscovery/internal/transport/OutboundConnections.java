@@ -156,7 +156,8 @@ final class OutboundConnections {
 
         private void write(Channel channel) {
             if (Objects.equals(channel.localAddress(), channel.remoteAddress())) {
-                end(false); // the socket got the target's port, and is connected to itself
+                // Self-connect: the OS chose the unused target port as the source port.
+                end(false);
             } else {
                 then(channel.writeAndFlush(Unpooled.wrappedBuffer(frame)), this::wrote);
             }
@@ -213,7 +214,10 @@ final class OutboundConnections {
             end(cause instanceof ConnectException && !(cause instanceof ConnectTimeoutException));
         }
 
-        /** Closes the connection and reports its failure, unless this node has closed it. */
+        /**
+         * Closes a failed connection and reports the failure. Does nothing if this node has already
+         * closed the connection or is shutting down.
+         */
         private void end(boolean isRefused) {
             if (isClosed || eventLoop.loop().isShuttingDown()) {
                 return;

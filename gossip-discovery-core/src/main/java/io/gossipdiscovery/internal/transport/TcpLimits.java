@@ -8,10 +8,11 @@ import java.time.Duration;
  *
  * @param frameTimeout maximum time to send or receive a packet. Default 5 s
  * @param connectTimeout maximum time to connect. Default 2 s
- * @param inbound maximum number of connections whose packet has not arrived completely, and of
- *     those whose answer is unread. Default 256
+ * @param inbound maximum number of inbound connections that are still receiving a packet. The same
+ *     limit applies separately to connections on which the peer has yet to read this node's answer.
+ *     Default 256
  * @param inboundPerHost maximum number of connections from one IP address. Default 64
- * @param outbound maximum number of connections to others. Default 256
+ * @param outbound maximum number of connections to other nodes. Default 256
  * @param lifelines maximum number of idle connections that peers keep open to detect a crash of
  *     this node. Default 64
  */

@@ -20,12 +20,16 @@ final class TcpServer extends ChannelInboundHandlerAdapter {
     private static final int MAX_UNAUTHENTICATED_BYTES = 3 * WireFormat.MAX_TCP_BYTES;
 
     /**
-     * Maximum heap for all answers to queries that their clients have not read. Beyond it, the
-     * oldest connections are closed. One answer alone may be larger.
+     * The maximum total size of the query responses that are buffered because clients have not read
+     * them yet. Above this limit, the oldest connections are closed. A single response may exceed
+     * the limit.
      */
     private static final int MAX_UNREAD_ANSWER_BYTES = 4 << 20;
 
-    /** Pause after accepting a connection failed, for example if no file descriptor is left. */
+    /**
+     * How long to wait before trying again if the server fails to accept a connection, for example
+     * because no file descriptor is left.
+     */
     private static final long RETRY_SECONDS = 1;
 
     final EventLoopThread eventLoop;

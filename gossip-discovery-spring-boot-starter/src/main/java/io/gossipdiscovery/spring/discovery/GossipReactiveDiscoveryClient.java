@@ -69,8 +69,8 @@ public class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
     private Mono<Long> whenReady(@Nullable String service) {
         return reactiveProbe()
                 .subscribeOn(Schedulers.boundedElastic())
-                // The probe fails if the node has stopped. Ignore that error, because lookups can
-                // still use the node's last catalog.
+                // reactiveProbe() fails if the node has stopped. Ignore that error, because lookups
+                // can still use the node's last catalog.
                 .onErrorComplete(any -> client.isReady(service))
                 .thenMany(Flux.interval(InitialViewWaiter.POLL_INTERVAL))
                 .filter(any -> client.isReady(service))

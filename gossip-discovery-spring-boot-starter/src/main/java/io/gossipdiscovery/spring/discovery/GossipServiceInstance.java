@@ -30,9 +30,10 @@ public final class GossipServiceInstance implements ServiceInstance {
     public static final String SCHEME = "scheme";
 
     /**
-     * The metadata key for the name of the remote site in which an instance runs. The zone of such
-     * an instance also has the site as a suffix, as in {@code a--west}. The entry and the suffix
-     * are added only after each {@link InstanceFilter} has run.
+     * The metadata key for the name of the remote site in which an instance runs. The site's name
+     * is also appended to the instance's zone, so zone {@code a} in site {@code west} becomes
+     * {@code a--west}. An {@link InstanceFilter} sees neither this key nor the suffix, because both
+     * are added after filtering.
      */
     @UnstableApi public static final String SITE = ClientView.SITE;
 

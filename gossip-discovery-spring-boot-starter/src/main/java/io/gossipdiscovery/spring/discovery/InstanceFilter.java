@@ -3,11 +3,13 @@ package io.gossipdiscovery.spring.discovery;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * Selects the instances that this application uses. Discovery clients, load balancer and events see
- * only the instances that all beans of this type accept. The actuator shows the others as filtered.
+ * Selects the instances that this application uses. The discovery clients, the load balancer and
+ * change events see an instance only if all beans of this type accept it. The actuator shows
+ * rejected instances as filtered.
  *
- * <p>The result must depend on the instance only, because it is cached until an instance of the
- * service changes. It runs on the threads that look up instances, and must not block.
+ * <p>A filter's result must depend only on the instance, because the result is cached until an
+ * instance of the service changes. Filters run on the threads that look up instances, and must not
+ * block.
  *
  * @since 0.1.0
  */

@@ -32,8 +32,8 @@ public interface GossipEvents {
      *
      * @throws IllegalArgumentException if {@code gossip.discovery.event-types} does not contain the
      *     type of the event, if Jackson cannot read that type, or if the event is too large
-     * @throws IllegalStateException if the node refuses the event, because it cannot send so much
-     *     or is not running
+     * @throws IllegalStateException if events are published faster than the node can deliver them,
+     *     or if the node is not running
      */
     void publish(Object event);
 

@@ -52,9 +52,9 @@ public interface GossipNode {
      * Returns the {@link #catalog}, after waiting until the node has received the cluster's member
      * list. Starts the node if it has never run.
      *
-     * <p>It blocks only shortly after the node has started: for a few seconds, or up to the join
-     * timeout if that is longer. It never blocks an event loop of Reactor or Netty. If it has to
-     * return before the member list has arrived, it logs a warning once.
+     * <p>This method can block only during the first few seconds after the node's start, or until
+     * the join timeout has passed if that is later. It never blocks an event loop of Reactor or
+     * Netty. If it has to return before the member list has arrived, it logs a warning once.
      *
      * @throws StartFailedException if this call starts the node, and it cannot listen
      */

@@ -27,8 +27,8 @@ public final class GossipRegistration implements Registration {
     /**
      * Creates a registration, for example for a gRPC server of this process.
      *
-     * @throws IllegalArgumentException if the metadata has the name {@code cors}, which Spring
-     *     Cloud Gateway misreads, or a {@code weight} above 10,000
+     * @throws IllegalArgumentException if the instance's metadata contains a {@code weight} above
+     *     10,000, or the key {@code cors}, which Spring Cloud Gateway would misinterpret
      */
     public GossipRegistration(Instance instance) {
         current = checked(instance);
@@ -71,7 +71,10 @@ public final class GossipRegistration implements Registration {
         return current.getMetadata();
     }
 
-    /** Sets one entry, or removes it if the value is null. Returns its former value. */
+    /**
+     * Sets a metadata entry, or removes it if the value is null. Returns the entry's previous
+     * value.
+     */
     @Nullable String setMetadata(String key, @Nullable String value) {
         String before = swap(key, value);
         try {

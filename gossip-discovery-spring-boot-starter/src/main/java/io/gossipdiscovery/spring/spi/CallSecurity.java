@@ -18,16 +18,18 @@ import javax.net.ssl.SSLContext;
 public interface CallSecurity {
 
     /**
-     * Returns whether calls to the service are secured. Any other service is called as if this bean
-     * did not exist.
+     * Returns whether this bean secures the calls to the given service. If it does not, the service
+     * is called as if this bean did not exist.
      *
-     * @param service the name as the application has written it, which may include a site
+     * @param service the service name as the application has written it, possibly with a site
+     *     suffix, as in {@code orders--west}
      */
     boolean appliesTo(String service);
 
     /**
-     * Returns whether instances of the service must announce TLS to be called. This is false while
-     * a service is switching to TLS, and for a service that this bean does not apply to.
+     * Returns whether calls to the service may go only to instances that announce TLS support. This
+     * is false while a service is switching to TLS, and for a service that this bean does not apply
+     * to.
      */
     boolean requiresTls(String service);
 
@@ -38,8 +40,8 @@ public interface CallSecurity {
     SSLContext newSslContext(String service);
 
     /**
-     * Returns the discovered instance behind one that the load balancer has handed to an HTTP
-     * client. An instance that was not wrapped is returned as it is.
+     * Returns the original instance if the load balancer has wrapped it before handing it to an
+     * HTTP client. An instance that was not wrapped is returned as it is.
      */
     ServiceInstance unwrap(ServiceInstance chosen);
 }

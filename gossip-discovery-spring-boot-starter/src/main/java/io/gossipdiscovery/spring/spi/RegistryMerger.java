@@ -12,9 +12,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Merges the instances of another registry with those of gossip. An application that has another
- * registry's discovery client does not start without such a bean. Implementations are thread-safe.
- * Only this library implements this interface.
+ * Merges the instances from another registry, such as Eureka, with those discovered through gossip.
+ * If an application also has another registry's discovery client, it fails to start unless a {@code
+ * RegistryMerger} bean exists. Implementations are thread-safe. Only this library implements this
+ * interface.
  *
  * @since 0.1.0
  */

@@ -143,8 +143,8 @@ public final class LinkNode implements AutoCloseable {
         keys.forEach(it -> it.reload(NodeAccess.inspect(node).config().security(), keys));
         context.weight().reload();
         if (tls != null && tls.reload()) {
-            // Close the open connections. They are long-lived, and would otherwise keep working
-            // with a certificate that is no longer trusted.
+            // The TLS files have changed, so close the open TLS connections. They are long-lived,
+            // and could otherwise keep using a certificate that is no longer trusted.
             loop.execute(
                     () ->
                             ServerPorts.channelsOf(loop).stream()

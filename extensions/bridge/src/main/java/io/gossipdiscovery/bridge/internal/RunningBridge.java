@@ -72,7 +72,10 @@ public final class RunningBridge implements Bridge {
 
     private final Supplier<Map<String, Long>> linkCounters;
 
-    /** Removes the Eureka registrations that a changed token file no longer permits. */
+    /**
+     * The callback for changes to the token file. It does nothing until the Eureka API is started.
+     * From then on, it removes the Eureka registrations that the tokens no longer permit.
+     */
     private Consumer<TokenChange> revoke = change -> {};
 
     private RunningBridge(

@@ -31,7 +31,8 @@ final class GossipLinks implements SmartLifecycle, AutoCloseable {
     }
 
     /**
-     * Opens the port and begins to poll.
+     * Opens the port to which other sites connect, and starts polling those sites for their
+     * instances.
      *
      * @throws BridgeSettingException if a setting is wrong. The message names the property
      */

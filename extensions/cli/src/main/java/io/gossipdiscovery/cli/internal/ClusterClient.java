@@ -78,8 +78,9 @@ public final class ClusterClient {
                 known.addAll(view.live());
                 return view;
             } catch (NoAnswerException e) {
-                // Prefer to report any other failure over a refused connection, which is normal for
-                // most of the default ports.
+                // Report a refused connection only if there is no other kind of failure. Refusals
+                // are normal with the default seeds, which are a range of mostly unused local
+                // ports.
                 if (failure == null || failure.isRefused() && !e.isRefused()) {
                     failure = e;
                 }

@@ -144,8 +144,8 @@ public record ClusterView(Address node, List<Member> members) {
     }
 
     /**
-     * Maps a label for each member, instance and site to its status as text, so that two snapshots
-     * can be compared.
+     * Returns the status of each member, instance and site as text, so that two snapshots can be
+     * compared. The keys are display names such as "node 10.0.0.8:7946" or "site west".
      */
     public SortedMap<String, String> facts() {
         SortedMap<String, String> facts = new TreeMap<>();

@@ -5,7 +5,9 @@ import io.gossipdiscovery.model.Address;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Completes addresses with the default port of a node. */
+/**
+ * Adds the default gossip port to node addresses that were given without a port.
+ */
 public final class DefaultPort {
     public static final int FIRST = 7946;
     public static final int LAST = 7955;
@@ -18,7 +20,10 @@ public final class DefaultPort {
         return at(Address.of("127.0.0.1", FIRST));
     }
 
-    /** Returns the default ports at an IP address. */
+    /**
+     * Returns a {@code host:port} address for each default gossip port, from {@link #FIRST} to
+     * {@link #LAST}, on the given host.
+     */
     public static List<String> at(Address host) {
         return IntStream.rangeClosed(FIRST, LAST)
                 .mapToObj(port -> host.withPort(port).toString())

@@ -35,8 +35,8 @@ import java.util.TreeSet;
  */
 public record RecentlyEndedInstances(List<EndedInstance> instances) {
     /**
-     * The number of long-running nodes to ask, since a node knows only about instances that stopped
-     * while it was running.
+     * The number of nodes to ask for recently stopped instances. The longest-running nodes are
+     * chosen, because a node knows only about instances that stopped while it was running.
      */
     private static final int WITNESSES = 3;
 
@@ -138,9 +138,10 @@ public record RecentlyEndedInstances(List<EndedInstance> instances) {
      * @param report the history, whose lines begin with a timestamp from the reporting node's clock
      */
     public static MemberDetails only(EndedInstance ended, MemberDetails report) {
-        // A "restart" line in the history marks either the start of this process or the start of
-        // its successor. The nodes' clocks differ, so exact times cannot tell which. Compare the
-        // line's time with the middle of the process's lifetime instead.
+        // A "restart" line can mark the start of the process that ran the instance, or the start of
+        // the next process at that address. Timestamps cannot be matched exactly, because the
+        // nodes' clocks differ. So attribute the line to the next process only if it was written
+        // after the midpoint of the stopped process's lifetime.
         Instant started = ended.node().started();
         Instant middle = started.plus(Duration.between(started, ended.at()).dividedBy(2));
         boolean isItsHistory = report.member().equals(ended.node());
@@ -171,7 +172,10 @@ public record RecentlyEndedInstances(List<EndedInstance> instances) {
         }
     }
 
-    /** Returns the status for a table, such as {@code dead}. */
+    /**
+     * Returns the status to print for a stopped instance in a command's table output, such as
+     * {@code dead}.
+     */
     public static String status(EndedInstance ended) {
         return ended.cause() == Cause.DIED ? "dead" : ClusterView.text(ended.cause());
     }

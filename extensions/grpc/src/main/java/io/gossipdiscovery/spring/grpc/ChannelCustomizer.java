@@ -12,8 +12,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
 
 /**
- * Connects each Spring gRPC channel to the application's gossip node, and to the new node after the
- * context restarts.
+ * Lets each Spring gRPC channel look up instances through the application's gossip node. Restarting
+ * the application context creates a new node, so the channels are then switched to that node.
  */
 final class ChannelCustomizer<T extends ManagedChannelBuilder<T>>
         implements GrpcChannelBuilderCustomizer<T>, SmartLifecycle, Ordered {

@@ -63,7 +63,8 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
     private @Nullable Subscription watcher;
 
     /**
-     * Creates the merger of one application.
+     * Creates a merger, which combines the instances known to the given node with those of another
+     * registry, such as Eureka.
      *
      * @param router applies the application's instance filters
      */
@@ -99,9 +100,10 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
     }
 
     /**
-     * Creates a cache of merged lists for one discovery client or load balancer.
+     * Creates the cache in which one discovery client or load balancer combines the instances known
+     * to gossip with those from another registry, such as Eureka.
      *
-     * @param kept how long the cache keeps an answer of the other registry
+     * @param kept how long a response from the other registry is cached
      */
     MergedListCache newLists(boolean prefersGossip, Duration kept) {
         isUsed = true;

@@ -27,8 +27,8 @@ final class InstanceLifetimes {
     static final long NEW_NANOS = TimeUnit.MINUTES.toNanos(3);
 
     /**
-     * The time that another registry and its caches may need to drop a crashed instance. If it is
-     * still listed after that, it is assumed to be running.
+     * The time that another registry and its caches may need to drop a crashed instance. An
+     * instance that the registry still lists after this time is assumed to be running.
      */
     static final long ENDED_NANOS = TimeUnit.MINUTES.toNanos(5);
 
@@ -94,8 +94,8 @@ final class InstanceLifetimes {
     }
 
     /**
-     * Returns whether an instance that is missing from gossip has disappeared only recently, so
-     * that the other registry may not have noticed yet.
+     * Returns whether an instance that is missing from the gossip catalog disappeared only
+     * recently. If so, the application's other registry, such as Eureka, may not have noticed yet.
      */
     boolean wasListedLately(String service, String id, long nowNanos) {
         Seen seen = instances.get(new Key(service, id));

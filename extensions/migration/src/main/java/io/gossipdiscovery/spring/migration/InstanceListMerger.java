@@ -28,17 +28,17 @@ import java.util.stream.Stream;
 /**
  * Merges the instances that gossip knows with those of another registry, without duplicates. An
  * instance is excluded if either source indicates that it should get no calls:
- *
  * <ul>
- *   <li>Gossip excludes an instance that its {@link Route} leaves out, or that has recently
- *       stopped.
- *   <li>The other registry excludes an instance that registers there but is not listed, for example
- *       because of an operator, a health check or a tag. A new instance may merely be missing from
- *       that registry's cache, so it can still replace a stopped or failing instance. An older
- *       instance that was never listed gets calls only if there is no other.
+ * <li>Gossip's {@link Route} leaves the instance out, or gossip has recently seen it stop.
+ * <li>The instance is set up to register with the other registry, but that registry does not list
+ * it. The cause may be an operator, a health check or a tag.
  * </ul>
  *
- * <p>Instances of other sites are added only if both sources together have too few.
+ * <p>The second rule has two exceptions. A new instance may merely be missing from the other
+ * registry's cache, so it can get calls in place of a stopped or failing instance. An older
+ * instance that was never listed gets calls if no other instance is available.
+ *
+ * <p>Instances of other sites are added only if both sources together have too few instances.
  *
  * <p>Thread-safe.
  */
@@ -55,8 +55,9 @@ final class InstanceListMerger {
         /** The other registry used to list the instance, but has removed it. */
         TAKEN_OUT,
         /**
-         * The other registry lists other instances but has never listed this one, although it has
-         * had enough time.
+         * The other registry has never listed the instance, although the instance is old enough to
+         * have appeared there. This applies only if that registry's list for the service is not
+         * empty.
          */
         LEFT_OUT
     }
@@ -112,8 +113,9 @@ final class InstanceListMerger {
             long nowNanos) {
         SingleMerge merge = new SingleMerge(service, matcher, nowNanos);
         if (theirs != null) {
-            // Skip instances of other sites. If the other registry is one of this library's
-            // bridges, they duplicate those that gossip already has.
+            // Skip the instances that run in other sites. The registry being merged may be one of
+            // this library's bridges, which lists the same remote instances that gossip already
+            // provides.
             theirs.stream().filter(it -> !isRemote(it)).forEach(merge::addTheirs);
         }
         merge.addOurs(matcher.instances, theirs);
@@ -136,7 +138,10 @@ final class InstanceListMerger {
          */
         final List<ServiceInstance> standby = new ArrayList<>();
 
-        /** The older instances that the other registry has never listed, perhaps on purpose. */
+        /**
+         * The instances that only gossip lists, although the other registry has had time to learn
+         * of them. They may have been kept out of that registry on purpose.
+         */
         final List<ServiceInstance> lastResort = new ArrayList<>();
 
         /** Maps each instance that was added from gossip to its catalog entry. */
@@ -149,8 +154,9 @@ final class InstanceListMerger {
         private final long nowNanos;
 
         /**
-         * The number of stopped or draining instances that the other registry still lists. Each may
-         * be replaced by a new instance that only gossip knows so far.
+         * The number of instances that are stopped or draining, but that the other registry, such
+         * as Eureka, still lists. For each of them, the merged list may include one new instance
+         * that gossip knows and that registry does not list yet.
          */
         private int vacancies;
 
@@ -231,8 +237,8 @@ final class InstanceListMerger {
                 lastResort.forEach(it -> all.add(candidate(it, Priority.LAST_RESORT, inGossip)));
             }
             // Add gossip's remaining candidates, such as suspect instances and those of other
-            // sites. Skip a local instance that registers with the other registry but is not listed
-            // there.
+            // sites. A local instance that is set up to register with both registries is added only
+            // if the other registry lists it.
             inGossip.forEach(
                     (entry, candidate) -> {
                         if (entry.site().isPresent()
@@ -260,8 +266,8 @@ final class InstanceListMerger {
 
         /**
          * Wraps an instance as a load balancer candidate, and removes it from {@code inGossip}. The
-         * candidate gets the worse of two priorities: {@code best}, and the priority that gossip
-         * has assigned to it.
+         * candidate keeps the priority that gossip has assigned to it, but never ranks higher than
+         * {@code best}. An instance that is not in {@code inGossip} gets the priority {@code best}.
          */
         private Candidate<ServiceInstance> candidate(
                 ServiceInstance instance,
@@ -291,8 +297,8 @@ final class InstanceListMerger {
         }
 
         /**
-         * Adds the instances of the first failover site. It is called if the merge has left no
-         * local instance.
+         * Adds the standby instances of the remote site that comes first in the failover order.
+         * Called if the merged list contains no local instance.
          */
         private void addStandby() {
             Map<CatalogEntry, Route.Reason> remote = matcher.route.remoteLeftOut();
@@ -307,8 +313,8 @@ final class InstanceListMerger {
         }
 
         /**
-         * Decides whether an instance gets calls if it registers with both registries, but the
-         * other registry does not list it.
+         * Decides whether to call an instance that is listed in gossip but missing from the other
+         * registry, such as Eureka, although it is configured to register there too.
          */
         private boolean admit(String id, @Nullable List<ServiceInstance> theirs) {
             Verdict verdict = verdicts.get(id);
@@ -334,10 +340,11 @@ final class InstanceListMerger {
         }
 
         /**
-         * Returns whether the other registry may overrule gossip's decision not to call an
-         * instance. It may if gossip considers the node dead, because only the gossip traffic may
-         * have failed. It also may if the instance is still STARTING, which in gossip lasts until
-         * all application runners have finished.
+         * Returns whether an instance that gossip excludes may still get calls if the other
+         * registry lists it. This is allowed for an instance whose node is considered dead, because
+         * the fault may affect only gossip traffic. It is also allowed for a STARTING instance if
+         * both registries list the same process, because gossip keeps that status until all
+         * application runners have finished.
          */
         private boolean isOnlyInDoubt(CatalogEntry entry, boolean isSameProcess) {
             Route.Reason reason = matcher.route.leftOut().get(entry);

@@ -23,7 +23,10 @@ final class InstanceMatcher {
 
     final Route route;
 
-    /** The instances of gossip's route, converted to {@link ServiceInstance} in the same order. */
+    /**
+     * The instances that gossip has selected for calls. They are those of {@link #route}, converted
+     * to {@link ServiceInstance} in the same order.
+     */
     final List<ServiceInstance> instances;
 
     private final Map<String, CatalogEntry> byId = new HashMap<>();
@@ -52,8 +55,9 @@ final class InstanceMatcher {
     }
 
     /**
-     * Finds gossip's entry for an instance. Processes restored from the same checkpoint share an
-     * id, so ties are broken by address.
+     * Finds the gossip catalog entry that matches an instance from another registry, by id or else
+     * by address. Several entries can have the same id if their processes were restored from the
+     * same checkpoint. The entry with the instance's address is then preferred.
      */
     @Nullable CatalogEntry of(ServiceInstance their) {
         String id = SharedInstanceId.of(their);

@@ -7,8 +7,9 @@ import org.springframework.util.ClassUtils;
 import java.util.List;
 
 /**
- * The registries whose settings this library knows. Other registries can be merged too, but their
- * instances are matched only by address.
+ * The service registries whose configuration properties this library knows. The instances of any
+ * other registry can also be merged with those found through gossip, but an instance that is in
+ * both lists is then recognized only by its address.
  */
 enum KnownRegistry {
     EUREKA(

@@ -29,9 +29,10 @@ final class LeftoverSettingsLog implements SmartInitializingSingleton {
     /**
      * Maps the settings of one registry to gossip settings.
      *
-     * @param replacements lines of the form {@code OLD NEW}, both without prefix, of which the
-     *     first match is used. A trailing {@code .*} in NEW stands for the rest of the old name.
-     *     {@code ?} marks a setting that affects routing but has no equivalent
+     * @param replacements one line per setting, of the form {@code OLD NEW}, such as {@code
+     *     client.service-url seeds}. Both names omit their prefix, and the first matching line is
+     *     used. A trailing {@code .*} in NEW stands for the rest of the old name. NEW is {@code ?}
+     *     if the old setting affects routing but has no gossip equivalent
      */
     private record Table(
             KnownRegistry registry, String title, String prefix, String replacements) {}
@@ -140,7 +141,8 @@ final class LeftoverSettingsLog implements SmartInitializingSingleton {
             String replacement = replacement(table, name);
             if (last.equals(RegistryMerger.ID_KEY)
                     || last.equals("enabled") && replacement.isEmpty()) {
-                continue; // Skip the generated id and the client's on/off switch.
+                // Skip our generated instance id and the old client's "enabled" flag.
+                continue;
             }
             if (replacement.isEmpty() || names.stream().anyMatch(it -> isBelow(replacement, it))) {
                 needless.add(name.toString());

@@ -22,10 +22,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * gossip's current instances. Does no I/O. Thread-safe.
  */
 final class MergedListCache {
-    /** The maximum delay before the other registry is queried again after a failure. */
+    /**
+     * The maximum delay before a failed lookup in the other registry, such as Eureka, is retried.
+     */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** While the other registry fails, its last answer is used for this time. */
+    /**
+     * How long the last instance list from another registry, such as Eureka, stays in use while
+     * lookups in that registry fail.
+     */
     private static final long STALE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     private static final Logger log = LoggerFactory.getLogger(GossipRegistryMerger.class);
@@ -96,8 +101,8 @@ final class MergedListCache {
         isFailing.set(false);
         long now = System.nanoTime();
         Answer last = kept.get(service);
-        // Some clients answer with an empty list if they fail, so a list that has just become empty
-        // is soon checked again.
+        // Some discovery clients return an empty list when their registry fails. If the list has
+        // just become empty, ask the registry again soon.
 
         keep(
                 service,
@@ -135,8 +140,9 @@ final class MergedListCache {
     }
 
     /**
-     * Returns the merged instances for the load balancer. The result is reused for up to a second,
-     * unless either source changes.
+     * Merges the other registry's instances ({@code theirs}) with those known through gossip, for
+     * use by the load balancer. The result is reused for up to a second, unless either list
+     * changes.
      */
     Candidates candidates(String service, @Nullable List<ServiceInstance> theirs) {
         InstanceMatcher matcher = merger.awaitMatcher(service);

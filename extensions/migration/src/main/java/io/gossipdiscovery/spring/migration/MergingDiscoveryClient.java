@@ -17,8 +17,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Returns the instances of gossip and of another registry, as {@link InstanceListMerger} describes.
- * Spring Cloud's composite client would return only the first list that is not empty.
+ * A discovery client that merges the instances found through gossip with those of another registry,
+ * such as Eureka. See {@link InstanceListMerger} for the rules. Spring Cloud's own composite client
+ * does not merge, but returns the first list that is not empty.
  */
 final class MergingDiscoveryClient extends CompositeDiscoveryClient {
     private final CompositeClientDelegates<DiscoveryClient> clients;
@@ -79,8 +80,9 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
     }
 
     /**
-     * Tries the statically configured instances and the merged registries in Spring Cloud's client
-     * order, and returns the first non-empty result.
+     * Looks up a service and returns the first non-empty result. One source is the merged list from
+     * gossip and another registry, such as Eureka. Discovery clients with statically configured
+     * instances are asked before or after that source, depending on their order in Spring Cloud.
      */
     private <T> T find(
             String service,

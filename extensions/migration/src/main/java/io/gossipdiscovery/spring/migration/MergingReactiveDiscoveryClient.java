@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Returns the instances of gossip and of another registry through Spring Cloud's reactive API. See
- * {@link MergingDiscoveryClient}.
+ * The reactive counterpart of {@link MergingDiscoveryClient}. It merges the instances found through
+ * gossip with those of another registry, such as Eureka.
  */
 final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
     private final CompositeClientDelegates<ReactiveDiscoveryClient> clients;

@@ -27,8 +27,8 @@ abstract class ServiceRegistryEndpointExtension {
     }
 
     /**
-     * Sets the status in both registries. It changes in gossip even if the other registry cannot be
-     * reached.
+     * Sets the instance's status both in gossip and in the application's other registry, such as
+     * Eureka. The status in gossip is set even if the other registry cannot be reached.
      */
     @WriteOperation
     public WebEndpointResponse<?> setStatus(String status) {
@@ -46,9 +46,10 @@ abstract class ServiceRegistryEndpointExtension {
     }
 
     /**
-     * Applies the requested status to the gossip registration. UP removes an earlier override, so
-     * that the status follows the application's readiness again. UP has this meaning because Consul
-     * has no value like Eureka's {@code CANCEL_OVERRIDE}.
+     * Applies the requested status to the gossip registration as an override. Eureka's value {@code
+     * CANCEL_OVERRIDE} removes the override, so that the status follows the application's readiness
+     * again. UP does the same, because the endpoint may be connected to Consul, which has no {@code
+     * CANCEL_OVERRIDE}.
      */
     private void setInGossip(String status) {
         Registration ofEndpoint = beans.getBeanProvider(Registration.class).getIfUnique();

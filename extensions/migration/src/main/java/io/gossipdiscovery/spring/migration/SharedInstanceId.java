@@ -69,9 +69,11 @@ final class SharedInstanceId implements RegistrationCustomizer {
     }
 
     /**
-     * Adds a new id to the other registry's settings before its client reads them. This is a
-     * listener, because Spring Cloud runs environment post-processors and initializers again at
-     * each refresh, which would change the id.
+     * Generates the random instance id, and adds it to the metadata properties of the other
+     * registry, such as Eureka, before that registry's client reads them.
+     *
+     * <p>This is a listener rather than an environment post-processor or an initializer. Spring
+     * Cloud runs those again at each refresh, which would change the id.
      */
     static final class Generator implements ApplicationListener<ApplicationPreparedEvent> {
 

@@ -42,8 +42,9 @@ import java.util.concurrent.TimeUnit;
  */
 final class AdminDiscoveryClient implements DiscoveryClient, AutoCloseable {
     /**
-     * The metadata key for the status of an instance that is not UP. Changing the metadata makes
-     * Admin check the health immediately.
+     * The metadata key for the status of an instance that is not UP. The status is put into the
+     * metadata because Spring Boot Admin checks an instance's health as soon as its metadata
+     * changes.
      */
     static final String STATUS = "gossip.status";
 
@@ -115,9 +116,10 @@ final class AdminDiscoveryClient implements DiscoveryClient, AutoCloseable {
                 .forEach(ids::add);
         for (ServiceInstance it : services.getOrDefault(service, List.of())) {
             if (!addresses.contains(address(it))) {
-                // The application's discovery client has omitted this instance. If it is UP and
-                // also registers with another registry (so it has an id), respect that decision.
-                // Otherwise add it, unless it is already listed under another address.
+                // Gossip knows this instance, but the application's discovery client has not
+                // returned its address. Add it if it registers only with gossip, in which case it
+                // has no ID_KEY. If it also registers with another registry, add it only if it is
+                // not UP and is not already listed under another address.
                 String id = metadata(it, RegistryMerger.ID_KEY);
                 if (id == null || it instanceof NotUp && !ids.contains(id)) {
                     all.add(it);

@@ -16,7 +16,10 @@ import org.springframework.util.ClassUtils;
  * listener bean that the application defines.
  */
 final class AdminListenerPostProcessor implements BeanFactoryPostProcessor {
-    /** The class that copies the instances of a discovery client into Admin. */
+    /**
+     * The class name of the listener with which Spring Boot Admin registers the instances that a
+     * discovery client returns.
+     */
     static final String LISTENER =
             "de.codecentric.boot.admin.server.cloud.discovery.InstanceDiscoveryListener";
 
@@ -30,7 +33,10 @@ final class AdminListenerPostProcessor implements BeanFactoryPostProcessor {
         }
     }
 
-    /** Adds the client as a constructor argument, unless AOT processing has already added it. */
+    /**
+     * Adds an {@link AdminDiscoveryClient} to the constructor arguments of Spring Boot Admin's
+     * discovery listener, unless AOT processing has already added it.
+     */
     private static void addClient(ConstructorArgumentValues arguments) {
         if (arguments.isEmpty()) {
             RootBeanDefinition client = new RootBeanDefinition(AdminDiscoveryClient.class);

@@ -11,7 +11,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 
 /**
- * Shows a Spring Boot Admin server the unhealthy and crashed instances that callers do not see.
+ * Auto-configuration for a Spring Boot Admin server. It lets the server also monitor unhealthy and
+ * crashed instances, which the regular discovery client leaves out.
  *
  * @since 0.1.0
  */

@@ -10,7 +10,10 @@ import org.springframework.cloud.bus.event.RemoteApplicationEvent;
 
 import java.util.List;
 
-/** Finds the types of events that are registered with the application's mapper of Jackson 2. */
+/**
+ * Finds the subtypes of {@link RemoteApplicationEvent} that are registered with the application's
+ * Jackson 2 {@link ObjectMapper}.
+ */
 final class MapperSubtypes {
     private MapperSubtypes() {}
 

@@ -35,8 +35,8 @@ import java.util.stream.Stream;
  */
 final class BusEventCodec {
     /**
-     * Maps each dangerous event type to the Spring Cloud Bus property that must be true for it to
-     * be accepted.
+     * The event types that can change this application's properties or shut it down. Each maps to
+     * the Spring Cloud Bus property that must be true before such events are accepted.
      */
     private static final Map<Class<?>, String> SWITCHES =
             Map.of(
@@ -60,7 +60,7 @@ final class BusEventCodec {
     /**
      * Creates a codec.
      *
-     * @param types the types of events that this application may create
+     * @param types the event classes to which received JSON may be deserialized
      */
     BusEventCodec(Collection<Class<?>> types, ServiceMatcher self, Environment environment) {
         this.self = self;

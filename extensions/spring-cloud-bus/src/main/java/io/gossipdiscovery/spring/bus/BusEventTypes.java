@@ -16,7 +16,10 @@ import java.util.Set;
 
 /** Finds the types of events that an application has made known to Spring Cloud Bus. */
 final class BusEventTypes {
-    /** The bean in whose definition {@code RemoteApplicationEventScan} stores its packages. */
+    /**
+     * The name of Spring Cloud Bus's JSON converter bean. {@code RemoteApplicationEventScan} stores
+     * the packages to scan in the definition of that bean.
+     */
     private static final String CONVERTER = "busJsonConverter";
 
     private BusEventTypes() {}

@@ -31,11 +31,12 @@ final class GossipBusBridge implements BusBridge {
     private final Consumer<RemoteApplicationEvent> consumer;
 
     /**
-     * Creates a bridge.
+     * Creates the adapter that carries Spring Cloud Bus events over gossip.
      *
-     * @param node if null, events stay in this application
-     * @param destination name under which the events travel
-     * @param consumer gets all events, including those of this application
+     * @param node the node that sends and receives the events, or null to keep them within this
+     *     application
+     * @param destination the gossip event name under which bus events are published
+     * @param consumer receives all bus events, including those of this application
      */
     GossipBusBridge(
             @Nullable GossipNode node,

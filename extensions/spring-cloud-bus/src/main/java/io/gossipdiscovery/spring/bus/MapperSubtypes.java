@@ -10,7 +10,10 @@ import tools.jackson.databind.jsontype.NamedType;
 
 import java.util.List;
 
-/** Finds the types of events that are registered with the application's mapper of Jackson 3. */
+/**
+ * Finds the bus event classes that are registered as subtypes with the application's Jackson 3
+ * {@link JsonMapper}.
+ */
 final class MapperSubtypes {
     private MapperSubtypes() {}
 

@@ -21,9 +21,10 @@ record ClusterSpec(List<List<Instance>> instances) {
     private static final int MAX_NODES = 64;
 
     /**
-     * Returns null if the class has no {@link GossipTest}.
+     * Reads the cluster specification from the annotations of a test class. Returns null if the
+     * class has no {@link GossipTest}.
      *
-     * @throws IllegalStateException if the annotations are wrong
+     * @throws IllegalStateException if the annotations are invalid
      */
     static @Nullable ClusterSpec of(Class<?> testClass) {
         GossipTest test =

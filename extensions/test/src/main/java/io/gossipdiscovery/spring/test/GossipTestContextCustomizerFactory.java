@@ -8,7 +8,8 @@ import java.util.List;
 
 /**
  * Reads {@link GossipTest} from a test class, its superclasses and enclosing classes. Without the
- * annotation, the application gets an empty cluster, so that tests do not find each other.
+ * annotation, the application under test runs alone in its own cluster, so that it does not
+ * discover the applications of other tests.
  */
 final class GossipTestContextCustomizerFactory implements ContextCustomizerFactory {
     @Override

@@ -13,8 +13,8 @@ import org.springframework.context.SmartLifecycle;
 import java.util.stream.Stream;
 
 /**
- * Runs the other nodes of a test cluster as long as the application context exists. The start of
- * the context waits until all nodes know each other.
+ * Runs the in-memory nodes that form a test cluster with the application under test, for as long as
+ * the application context exists. Context startup blocks until all nodes know each other.
  */
 final class TestClusterLifecycle implements SmartLifecycle, AutoCloseable {
     private final GossipTestCluster cluster;

@@ -29,8 +29,8 @@ public final class MemoryCluster implements GossipTestCluster {
     private static final String HOST = "127.0.0.1";
 
     /**
-     * The default time to wait for convergence. It exceeds the 30 s that nodes wait for a frozen
-     * member.
+     * The default time to wait for all nodes to agree on the state of the cluster. It is longer
+     * than the 30 s that nodes take to declare a frozen member dead.
      */
     private static final Duration CONVERGENCE_TIMEOUT = Duration.ofSeconds(60);
 

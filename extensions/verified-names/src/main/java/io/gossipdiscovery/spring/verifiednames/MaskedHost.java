@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
  */
 record MaskedHost(String service, String host) {
     /**
-     * The suffix of masked host names. Its random part prevents an attacker from forging such a
-     * name, for example in a link.
+     * The suffix of every placeholder host name that this class creates. Its random part prevents
+     * an attacker from forging such a name, for example in a hyperlink.
      */
     private static final String SUFFIX = "." + UUID.randomUUID() + ".needs-name-check.invalid";
 
@@ -39,7 +39,10 @@ record MaskedHost(String service, String host) {
         return text.contains(SUFFIX);
     }
 
-    /** Replaces each masked host in a message or tag by the real host. */
+    /**
+     * Replaces each placeholder host name in the text with the real host that it encodes. Used for
+     * exception messages and metric tags.
+     */
     static String unmaskAll(String text) {
         return IN_TEXT.matcher(text)
                 .replaceAll(it -> Matcher.quoteReplacement(decode(it.group(1))));

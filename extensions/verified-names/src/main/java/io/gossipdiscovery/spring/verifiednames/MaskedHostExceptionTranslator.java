@@ -14,8 +14,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Keeps the {@link MaskedHost} out of exceptions, by wrapping the beans that pass it to an HTTP
- * client.
+ * Keeps placeholder host names ({@link MaskedHost}) out of the exceptions that the application
+ * sees. To translate those exceptions, it wraps the beans that pass load-balanced requests to an
+ * HTTP client.
  */
 final class MaskedHostExceptionTranslator implements BeanPostProcessor {
     // The classes are referred to by name, because they need optional libraries.

@@ -8,8 +8,9 @@ import java.net.URI;
 import java.util.Map;
 
 /**
- * Wraps an instance that the load balancer has chosen, forcing HTTPS and replacing its host with a
- * {@link MaskedHost}.
+ * Wraps an instance that the load balancer has chosen, and forces HTTPS. The host is replaced with
+ * a {@link MaskedHost}, an artificial host name that encodes both the real host and the service
+ * name.
  */
 final class MaskedInstance implements ServiceInstance {
     private final ServiceInstance real;
@@ -20,13 +21,16 @@ final class MaskedInstance implements ServiceInstance {
         this.host = new MaskedHost(service, real.getHost()).masked();
     }
 
-    /** Returns the instance with its real host. Returns any other instance as it is. */
+    /**
+     * Restores the real host of an instance whose host name is a {@link MaskedHost}. An instance
+     * that is not masked is returned unchanged.
+     */
     static ServiceInstance unmask(ServiceInstance instance) {
         if (instance instanceof MaskedInstance masked) {
             return masked.real;
         }
-        // A gateway may have wrapped the MaskedInstance in a class of its own, so also check
-        // whether the host name is masked.
+        // A gateway may have wrapped the MaskedInstance in a class of its own. Such a wrapper is
+        // recognized by its artificial host name, which encodes the real host.
         MaskedHost host = MaskedHost.parse(instance.getHost());
         return host == null
                 ? instance

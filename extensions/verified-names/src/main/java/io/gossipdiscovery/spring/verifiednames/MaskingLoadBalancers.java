@@ -25,9 +25,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Makes the load balancer of each verified service return a {@link MaskedInstance}. It proxies the
- * {@link LoadBalancerClientFactory}, because all HTTP clients get their load balancers there,
- * including custom ones.
+ * Makes load balancers return a {@link MaskedInstance} for each service whose name must be verified
+ * against the server's TLS certificate. To do so, it proxies the {@link LoadBalancerClientFactory},
+ * from which all HTTP clients get their load balancers, including custom ones.
  */
 final class MaskingLoadBalancers
         implements BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton {
@@ -92,8 +92,9 @@ final class MaskingLoadBalancers
         @Override
         @SuppressWarnings("rawtypes")
         public Mono<Response<ServiceInstance>> choose(Request request) {
-            // Unmask the previous instance, because Spring Cloud's retry compares it with unmasked
-            // instances in order to exclude it.
+            // On a retry, replace the MaskedInstance of the previous attempt with the real instance
+            // that it wraps. Otherwise, Spring Cloud would not find it in the instance list and
+            // could not exclude it.
             if (request != null
                     && request.getContext() instanceof RetryableRequestContext retry
                     && retry.getPreviousServiceInstance() instanceof MaskedInstance previous) {

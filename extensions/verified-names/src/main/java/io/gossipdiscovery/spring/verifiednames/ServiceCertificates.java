@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 
 import javax.net.ssl.SSLContext;
 
-/** Knows which certificate each called service must have. Thread-safe. */
+/**
+ * Determines which name a service's TLS certificate must contain, and creates the TLS contexts that
+ * verify this name when the service is called. Thread-safe.
+ */
 final class ServiceCertificates implements CallSecurity, SmartInitializingSingleton {
     private static final String BUNDLE = VerifyProperties.PREFIX + ".bundle";
     private static final String NAME = VerifyProperties.PREFIX + ".name";
@@ -143,9 +146,10 @@ final class ServiceCertificates implements CallSecurity, SmartInitializingSingle
     }
 
     /**
-     * Returns the TLS configuration for a service. A call to {@code orders--west} also accepts a
-     * certificate for {@code orders}. The site suffix is recognized by its syntax alone, because
-     * any member could manipulate the list of known sites.
+     * Returns the TLS configuration for a service. The service name may have a site suffix: {@code
+     * orders--west} means the service {@code orders} in the site {@code west}. A certificate for
+     * either {@code orders--west} or {@code orders} is then accepted. The suffix is not checked
+     * against the list of known sites, because any member could manipulate that list.
      */
     private ServiceTls tls(SslBundle bundle, String service) {
         String called = service.toLowerCase(Locale.ROOT);

@@ -24,9 +24,10 @@ import java.util.Objects;
 record UnmaskingExchange(ExchangeFunction next) implements ExchangeFunction {
 
     /**
-     * Returns AOP advice that makes the load balancer's filter send its requests through an {@code
-     * UnmaskingExchange}. Besides {@code filter}, it intercepts {@code andThen} and {@code apply},
-     * whose results would otherwise call the original filter directly.
+     * Returns AOP advice for the load balancer's {@code ExchangeFilterFunction}, which makes it
+     * send its requests through an {@code UnmaskingExchange}. The advice intercepts the methods
+     * {@code filter}, {@code andThen} and {@code apply}. The last two return functions that would
+     * otherwise bypass the proxy and call the original filter.
      */
     static MethodInterceptor adviceFor(Object balancer) {
         ExchangeFilterFunction filter =
@@ -65,8 +66,8 @@ record UnmaskingExchange(ExchangeFunction next) implements ExchangeFunction {
                         return url;
                     }
                 };
-        // Use the raw body, because the copy made by mutate() would show the masked URL in the
-        // stack traces of its errors.
+        // Use the raw body instead of the copy that mutate() makes. The stack traces of the copy's
+        // errors would show the URL with the made-up host name (see MaskedHost), not the real one.
         ClientHttpResponse raw = response.body((message, context) -> message);
         return response.mutate().request(request).body(copied -> raw.getBody()).build();
     }

@@ -12,8 +12,9 @@ final class UnmaskingTags {
     private UnmaskingTags() {}
 
     /**
-     * Unmasks the tags of the load balancer's meters and of the timers for active requests, which
-     * observation filters do not reach.
+     * Replaces each {@link MaskedHost} in a meter's tags with the real host. This is needed for the
+     * load balancer's meters and the timers for active requests, because observation filters do not
+     * apply to them.
      */
     static final class OfMeters implements MeterFilter {
         @Override
@@ -30,7 +31,10 @@ final class UnmaskingTags {
         }
     }
 
-    /** Unmasks the tags of observations, from which spans are created. */
+    /**
+     * Replaces each encoded host name ({@link MaskedHost}) with the real host in the tags of
+     * Micrometer observations, so that tracing spans show the real host.
+     */
     static final class OfObservations implements ObservationFilter {
         @Override
         public Observation.Context map(Observation.Context context) {

@@ -19,7 +19,10 @@ final class UnpreparedClientException extends UnknownHostException {
                         + " demands");
     }
 
-    /** Returns whether the failure was caused by an attempt to resolve a masked host. */
+    /**
+     * Returns whether a call failed because its HTTP client tried to resolve the placeholder host
+     * name ({@link MaskedHost}) instead of the instance's real host.
+     */
     static boolean explains(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES)

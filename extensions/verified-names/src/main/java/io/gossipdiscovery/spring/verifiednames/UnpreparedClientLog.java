@@ -17,7 +17,12 @@ import java.nio.channels.UnresolvedAddressException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Explains, once for each service, why a client could not resolve a {@link MaskedHost}. */
+/**
+ * Logs an explanation when a call fails because its HTTP client is not set up to verify service
+ * names in certificates. Such a client tries to resolve the placeholder host name ({@link
+ * MaskedHost}) that the load balancer puts in the URL. The explanation is logged once for each
+ * service.
+ */
 final class UnpreparedClientLog implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
     private static final Logger log = LoggerFactory.getLogger(UnpreparedClientLog.class);
     private static final String IP_ADDRESS = "[\\d.]+|.*:.*";
@@ -73,9 +78,9 @@ final class UnpreparedClientLog implements LoadBalancerLifecycle<Object, Object,
     }
 
     private static boolean isUnresolved(MaskedHost host, Throwable failure) {
-        // The JDK's HTTP client does not say whether it failed to resolve the masked or the real
-        // host. Blame the masked host only if the real host is an IP address, which needs no
-        // resolving.
+        // A MaskedHost is a made-up host name that encodes the real host and never resolves. The
+        // JDK's HTTP client does not say which of the two names it failed to resolve. If the real
+        // host is an IP address, it needs no lookup, so the made-up name must be the cause.
         if (NestedExceptionUtils.getMostSpecificCause(failure)
                 instanceof UnresolvedAddressException) {
             return host.host().matches(IP_ADDRESS);

@@ -26,8 +26,8 @@ import java.util.function.Function;
  * load-balanced requests.
  *
  * @param ordinary sends the requests that are not load-balanced
- * @param source the builder call that creates the connector for each service, or null if defaults
- *     are used
+ * @param source a recorded call to Spring Boot's connector builder, which is replayed to create a
+ *     connector for each service. Null if those connectors use default settings
  */
 record VerifyingConnector(
         ClientHttpConnector ordinary,

@@ -40,8 +40,8 @@ record VerifyingFeignClient(Client ordinary, Function<String, Client> byService)
 
     @Override
     public Response execute(Request request, Request.Options options) throws IOException {
-        // Parse only masked URLs. Those are always valid URIs, whereas Feign also allows URLs that
-        // are not.
+        // Feign allows URLs that are not valid URIs. So parse the URL only if the load balancer has
+        // put a MaskedHost into it, in which case it is always valid.
         URI url = MaskedHost.isIn(request.url()) ? URI.create(request.url()) : null;
         MaskedHost host = url == null ? null : MaskedHost.parse(url.getHost());
         if (url == null || host == null) {
@@ -65,7 +65,10 @@ record VerifyingFeignClient(Client ordinary, Function<String, Client> byService)
         return byService.apply(host.service()).execute(unmasked, withoutRedirects);
     }
 
-    /** Installs the verifying client as the delegate of Feign's load-balancing client. */
+    /**
+     * Makes Feign's load-balancing client delegate to a {@link VerifyingFeignClient}, which checks
+     * the service name in the server's certificate.
+     */
     record Installer(ListableBeanFactory beans) implements BeanPostProcessor {
         @Override
         public Object postProcessBeforeInitialization(Object bean, String name) {

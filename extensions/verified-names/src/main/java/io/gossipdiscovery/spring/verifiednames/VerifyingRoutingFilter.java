@@ -47,9 +47,9 @@ record VerifyingRoutingFilter(Function<String, NettyRoutingFilter> byService)
         if (host == null) {
             return call.proceed();
         }
-        // Set the real URL only while the routing filter reads it, and then restore the masked URL.
-        // Only masked URLs are verified, so a retry with the real URL would skip the check of the
-        // service name.
+        // The URL has a placeholder host, which triggers the check of the service name in the
+        // certificate. Set the real URL only while the routing filter reads it, and then restore
+        // the placeholder. Otherwise, a retry would see the real URL and skip that check.
         exchange.getAttributes().put(GATEWAY_REQUEST_URL_ATTR, host.unmask(url));
         try {
             return byService.apply(host.service()).filter(exchange, chain);

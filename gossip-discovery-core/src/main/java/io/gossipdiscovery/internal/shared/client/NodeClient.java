@@ -88,7 +88,10 @@ public final class NodeClient {
         cipher = new PacketCipher(cluster, keys, random);
     }
 
-    /** Thrown if the contacted node uses a different key or cluster name than this reader. */
+    /**
+     * Thrown if the contacted node uses a different encryption key or cluster name than this
+     * client.
+     */
     public static final class WrongKeyException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -117,8 +120,8 @@ public final class NodeClient {
     }
 
     /**
-     * Thrown if the contacted node has no wire version in common with this reader. The message
-     * names the versions of both, and the side to upgrade.
+     * Thrown if this client and the contacted node have no version of the wire protocol in common.
+     * The message lists the versions that each supports, and says which side to upgrade.
      */
     public static final class VersionConflictException extends IOException {
         private static final long serialVersionUID = 1L;

@@ -194,7 +194,10 @@ public record NodeConfig(
                 cluster, bind, seeds, labels, security, probe, suspicion, dissemination, sync);
     }
 
-    /** Changes when a suspected member is declared dead. The function gets the current settings. */
+    /**
+     * Applies a function to the current suspicion settings, which determine when a suspected member
+     * is declared dead.
+     */
     public NodeConfig suspicion(UnaryOperator<SuspicionConfig> change) {
         return suspicion(change.apply(suspicion));
     }
@@ -226,7 +229,7 @@ public record NodeConfig(
 
     /**
      * Returns the settings that should be equal on all nodes, such as {@code probe.interval=1s}.
-     * The text is meant for display, and contains no key.
+     * The values are formatted for display, and never include an encryption key.
      */
     public SortedMap<String, String> sharedSettings() {
         SortedMap<String, String> all = new TreeMap<>(security.toMap());

@@ -27,7 +27,10 @@ final class SettingChecks {
         }
     }
 
-    /** Returns the values as text, by names such as {@code probe.interval}. */
+    /**
+     * Formats the values of a group of settings as text. Each key gets the group's name as a
+     * prefix, as in {@code probe.interval}.
+     */
     static SortedMap<String, String> toMap(String group, Map<String, ?> values) {
         SortedMap<String, String> texts = new TreeMap<>();
         values.forEach((name, value) -> texts.put(group + "." + name, toText(value)));

@@ -35,8 +35,9 @@ public record SyncConfig(
     }
 
     /**
-     * Sets the time without new rumors before a node syncs with a peer whose member list differs.
-     * It should exceed the time a rumor needs to spread. 10 ms to 1 min. Default 300 ms.
+     * Sets the quiet period before a sync. If a peer's member list differs, the node syncs with
+     * that peer once no new rumor has arrived for this long. The period should exceed the time a
+     * rumor needs to spread. 10 ms to 1 min. Default 300 ms.
      */
     public SyncConfig withQuiet(Duration quiet) {
         return new SyncConfig(quiet, interval, joinInterval, rejoinInterval, forgetAfter);
@@ -47,7 +48,10 @@ public record SyncConfig(
         return new SyncConfig(quiet, interval, joinInterval, rejoinInterval, forgetAfter);
     }
 
-    /** Sets how often a node without peers asks its seeds. 100 ms to 10 min. Default 1 s. */
+    /**
+     * Sets how often a node without peers pings its seeds in order to join the cluster. 100 ms to
+     * 10 min. Default 1 s.
+     */
     public SyncConfig withJoinInterval(Duration joinInterval) {
         return new SyncConfig(quiet, interval, joinInterval, rejoinInterval, forgetAfter);
     }
@@ -63,9 +67,10 @@ public record SyncConfig(
     /**
      * Sets how long a dead member stays in the member list. 10 s to 7 days. Default 1 h.
      *
-     * <p>Afterwards, this node keeps pinging the member's address in case the network was
-     * partitioned. At first it joins any node that answers there. Once this time has passed again,
-     * it accepts only the original process, because the address may now belong to another cluster.
+     * <p>After removing the member, this node keeps pinging its address in case the network was
+     * partitioned. For a second period of the same length, it joins any node that answers there.
+     * From then on, it accepts only the original process, because the address may now belong to
+     * another cluster.
      */
     public SyncConfig withForgetAfter(Duration forgetAfter) {
         return new SyncConfig(quiet, interval, joinInterval, rejoinInterval, forgetAfter);

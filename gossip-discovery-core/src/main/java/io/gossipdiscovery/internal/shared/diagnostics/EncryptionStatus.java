@@ -9,10 +9,10 @@ import java.util.List;
  *
  * @param keys ids of the keys that the node accepts, or {@code plain} for no encryption. The node
  *     encrypts with the first one
- * @param membersWithoutLastKey live members that have not shown the same list of keys as this node:
- *     their latest packet shows another list, or none of their encrypted packets has arrived yet.
- *     During a key rotation, a step is finished when this list is empty. Always empty if the node
- *     has no key
+ * @param membersWithoutLastKey the live members whose keys may differ from this node's. A member is
+ *     listed if its latest packet indicated a different list of keys, or if no encrypted packet has
+ *     arrived from it yet. Each step of a key rotation is finished once no member is listed. Always
+ *     empty if the node has no key
  * @param isUnprotected whether the node accepts packets that are not encrypted, although it binds
  *     or advertises an address other than loopback
  */

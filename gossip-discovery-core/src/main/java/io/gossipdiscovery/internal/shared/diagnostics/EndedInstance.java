@@ -14,7 +14,7 @@ import java.time.Instant;
  * @param node the node that announced the instance. Another process may have its address now
  * @param instance what that node last announced
  * @param cause how the instance ended
- * @param at when it ended, or when the remembering node learned of that
+ * @param at when the instance ended, or when the node that keeps this record found out
  * @param evidence why the node was declared dead if {@code cause} is DIED, otherwise null
  */
 public record EndedInstance(
@@ -50,8 +50,9 @@ public record EndedInstance(
          */
         REPLACED,
         /**
-         * The cause was not observed. Either the instance's node disappeared while this node was
-         * paused, or the instance was announced on its behalf by a node that has gone away.
+         * This node did not observe why the instance stopped. Either the instance's node
+         * disappeared while this node was paused, or the instance was known only through an
+         * intermediary, such as a bridge, that has gone away.
          */
         UNKNOWN
     }

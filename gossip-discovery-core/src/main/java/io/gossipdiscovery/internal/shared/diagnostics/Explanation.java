@@ -90,7 +90,8 @@ public record Explanation(
      * An entry in a member's history.
      *
      * @param text the event in one line
-     * @param localHealth the health of this node at that time; 0 is healthy
+     * @param localHealth this node's own health score at that time. 0 is healthy, and the score
+     *     rises when this node misses replies
      * @param earlier whether the entry dates from before the member's latest restart
      * @param probe result of the probe if {@code kind} is REPLY or NO_REPLY, otherwise null
      * @param report who reported the failure if {@code kind} is SUSPECTED or DECLARED_DEAD,
@@ -134,7 +135,10 @@ public record Explanation(
         UDP,
         /** The member replied directly, by TCP. */
         TCP,
-        /** Another member probed it for this node, and passed the reply on. */
+        /**
+         * The member replied indirectly: another node pinged it on behalf of this node and
+         * forwarded the reply.
+         */
         HELPER
     }
 

@@ -78,7 +78,10 @@ public record HistoryEntry(
         PAUSED
     }
 
-    /** Creates an entry. Of the member's metadata, it keeps only the first instance. */
+    /**
+     * Creates an entry. To save memory, it stores a reduced copy of the member that has no labels
+     * and only the first service instance.
+     */
     public HistoryEntry {
         member = member == null ? null : withFirstInstance(member);
     }

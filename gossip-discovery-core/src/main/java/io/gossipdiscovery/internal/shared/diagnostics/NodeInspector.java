@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Adds to the public {@link Diagnostics} what the cluster page, the metrics and the bridge need to
- * know about a node. Thread-safe, and no method blocks.
+ * Extends the public {@link Diagnostics} with internal information about a node, for use by the
+ * cluster page, the metrics and the bridge. Thread-safe, and no method blocks.
  */
 public interface NodeInspector extends Diagnostics {
 
@@ -29,8 +29,9 @@ public interface NodeInspector extends Diagnostics {
     CompletableFuture<SettingsComparison> compareSettings(Duration timeout);
 
     /**
-     * Tells {@code owner} that this application cannot connect to the instance, and returns at
-     * once. The owner then logs a warning, and lists it in its {@link #unreachableInstances}.
+     * Tells the node that announces an instance ({@code owner}) that this application cannot
+     * connect to the instance. That node logs a warning and adds the instance to its {@link
+     * #unreachableInstances}. This method does not block.
      */
     void reportUnreachable(NodeId owner, Instance instance);
 
@@ -45,11 +46,13 @@ public interface NodeInspector extends Diagnostics {
 
     /**
      * Returns the instances that stopped, crashed or were deregistered in the last hour and have
-     * not come back, oldest first. Those from before this node started may be missing.
+     * not come back, oldest first. Instances that stopped before this node started may be missing.
      *
      * <p>At most 400 are kept. At that limit, the service with the most entries loses its oldest
-     * one. If a service has crashed, a replacement instance that shuts down without ever becoming
-     * UP is not listed, so that the failed restart does not hide the crash.
+     * one.
+     *
+     * <p>Failed restarts of a crashed service are not listed, so that they do not hide the original
+     * crash. A restart has failed if the new instance shuts down without ever becoming UP.
      */
     List<EndedInstance> endedInstances();
 
@@ -74,7 +77,10 @@ public interface NodeInspector extends Diagnostics {
      */
     Duration cpuTime();
 
-    /** Returns the latest lookup of each seed, in the order of the settings. */
+    /**
+     * Returns the result of the latest attempt to resolve each seed to addresses, in the order in
+     * which the seeds are configured.
+     */
     List<SeedLookup> seeds();
 
     /**

@@ -22,7 +22,10 @@ public final class ClusterKeys {
         return config;
     }
 
-    /** Returns the read-only key that belongs to each of the keys, as text. */
+    /**
+     * Derives a read-only key from each configured encryption key, and returns the derived keys as
+     * text.
+     */
     public static List<String> readOnlyKeys(NodeConfig config) {
         return new KeySource(config).readOnlyTexts();
     }

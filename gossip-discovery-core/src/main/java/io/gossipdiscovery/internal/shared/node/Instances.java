@@ -70,7 +70,10 @@ public final class Instances {
         return InstanceHostValidator.at(node).problem(instance);
     }
 
-    /** Returns whether the node at an address would accept a text as the host of an instance. */
+    /**
+     * Returns whether a node with the address {@code node} would accept an instance that has the
+     * given host name or IP address.
+     */
     public static boolean isAllowedHost(String host, Address node) {
         return InstanceHostValidator.at(node).allows(host);
     }

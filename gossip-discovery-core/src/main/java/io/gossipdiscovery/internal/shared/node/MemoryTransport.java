@@ -129,7 +129,10 @@ final class MemoryTransport implements Transport {
                 });
     }
 
-    /** Adds a node with a lifeline to this one. Returns false if this transport is closed. */
+    /**
+     * Records that another node has opened a lifeline to this one, which is an idle connection that
+     * reveals a crash. Returns false if this transport is closed.
+     */
     private synchronized boolean addHolder(MemoryTransport holder) {
         if (holders != null) {
             holders.add(holder);

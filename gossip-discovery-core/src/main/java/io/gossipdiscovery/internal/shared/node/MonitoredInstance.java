@@ -30,8 +30,9 @@ import java.util.Map;
 public record MonitoredInstance(
         NodeId node, Instance instance, MemberStatus nodeStatus, boolean isHeld) {
     /**
-     * How long a crashed instance stays listed for monitoring. If its service has no running
-     * instance left, the last one to crash stays listed for as long as the node's history has it.
+     * How long a crashed instance stays listed for monitoring. There is one exception: if a service
+     * has no running instance left, the instance that crashed last stays listed for as long as this
+     * node remembers the crash.
      */
     static final Duration AFTER_CRASH = Duration.ofMinutes(15);
 

@@ -104,10 +104,12 @@ final class EventReceiver {
     }
 
     /**
-     * Handles events whose publisher is not a live member. These events are not delivered, because
-     * the surviving members may already have announced an earlier event as the publisher's last. If
-     * the publisher left gracefully and says that it discarded events which this node lacks, the
-     * application is told of that loss.
+     * Handles events that arrive from a publisher that is not a live member. When a publisher dies
+     * or leaves, the surviving members announce the number of its last event. A late event could
+     * contradict that announcement, so it is not delivered.
+     *
+     * <p>A publisher that left gracefully may also say that it has discarded events. If this node
+     * never received them, the application is told that they are lost.
      */
     private void handleLateEvents(NodeId from, Message.Events events) {
         TrackedMember member = members.get(from.address());
@@ -220,7 +222,8 @@ final class EventReceiver {
         if (feed == null
                 || feed.next - 1 <= announcedEnds.getOrDefault(ended, 0L)
                 || members.getLive(ended) != null) {
-            return; // already announced, or the publisher is back
+            // The publisher's last event was already reported, or it is alive again.
+            return;
         }
         announcedEnds.put(ended, feed.next - 1);
         publisher.publish(

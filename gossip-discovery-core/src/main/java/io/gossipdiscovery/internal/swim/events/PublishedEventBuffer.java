@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The latest events of this node, for members that missed them. Numbers start at 1. */
+/**
+ * Stores the latest events that this node has published, so that they can be resent to members that
+ * missed them. Events are numbered consecutively, starting at 1.
+ */
 final class PublishedEventBuffer {
     /** Maximum memory for events. If they need more, the oldest are dropped. */
     static final int MAX_BYTES = 4 << 20;

@@ -112,7 +112,9 @@ public final class Publisher {
         events.dropAll(context.timers().elapsedNanos());
     }
 
-    /** Returns the bytes that an event adds to the backlog. Thread-safe. */
+    /**
+     * Returns how many bytes an event adds to the backlog of unacknowledged events. Thread-safe.
+     */
     public static int backlogBytesOf(String name, byte[] payload) {
         return PublishedEventBuffer.memory(new Message.Published(name, payload));
     }
@@ -138,7 +140,10 @@ public final class Publisher {
         return lastPublished > 0;
     }
 
-    /** Returns the live members that have not confirmed all events of the application. */
+    /**
+     * Returns the live members that have not yet acknowledged every event that the local
+     * application has published.
+     */
     public List<NodeId> unconfirmedMembers() {
         return receivers.entrySet().stream()
                 .filter(it -> it.getValue().next <= lastPublished && hasPublished())

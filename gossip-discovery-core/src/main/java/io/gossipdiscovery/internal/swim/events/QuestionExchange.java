@@ -22,9 +22,10 @@ import java.util.Queue;
 import java.util.Set;
 
 /**
- * Carries questions and their answers between applications. Resends each question of this node
- * until all recipients have answered or stopped, or it times out. Passes incoming questions to the
- * local application and sends its answers back.
+ * Implements the requests ("questions") that applications send to each other with {@code
+ * Messaging.ask}. An outgoing question is resent until all recipients have answered or stopped, or
+ * until its timeout expires. An incoming question is passed to the local application, whose answer
+ * is sent back.
  */
 public final class QuestionExchange {
     /** Maximum number of packets sent in one burst, to avoid overflowing the socket buffer. */
@@ -115,9 +116,10 @@ public final class QuestionExchange {
     }
 
     /**
-     * Ends the questions whose remaining recipients have all stopped. If this node leaves or takes
-     * a new id, all open questions end, because recipients would treat a retry under the new id as
-     * a new question.
+     * Stops waiting for answers to a question (a request sent with {@code Messaging.ask}) once all
+     * recipients that have not answered have stopped. If this node leaves or takes a new id, it
+     * gives up on all its open questions, because recipients would treat a retry under the new id
+     * as a new question.
      */
     void memberChanged(MemberChange change) {
         if (change.isArrivalOrDeparture()) {

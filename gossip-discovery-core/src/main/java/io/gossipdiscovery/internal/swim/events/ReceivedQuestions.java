@@ -12,17 +12,20 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Remembers the questions of other nodes and their answers, so that a repeated question does not
- * run twice. Once a question is evicted to save memory, unknown questions from the same node with
- * the same or a lower sequence number are ignored, because they might be duplicates.
+ * Remembers the questions ({@code ask} requests) received from other nodes, and this node's
+ * answers. This keeps the application from handling a retransmitted question twice.
+ *
+ * <p>Old questions are evicted to save memory. If an unknown question's sequence number is not
+ * higher than that of an evicted question from the same node, it might be a duplicate and is
+ * ignored.
  */
 final class ReceivedQuestions {
     /** Maximum memory for questions and answers. Above it, the oldest questions are forgotten. */
     static final long MAX_BYTES = 16L << 20;
 
     /**
-     * The number of bytes charged against the memory limit for a question, excluding its answer.
-     * This allows about 16,000 questions.
+     * The assumed memory use of one remembered question, excluding its answer. At this size, about
+     * 16,000 questions fit into {@link #MAX_BYTES}.
      */
     static final int QUESTION_BYTES = 1024;
 

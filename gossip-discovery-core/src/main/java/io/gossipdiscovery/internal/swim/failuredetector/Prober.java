@@ -194,9 +194,9 @@ final class Prober {
         NodeId self = members.self().id();
         membership.merge(
                 new Rumor.Suspect(probe.target, probe.member.incarnation(), self, evidence), true);
-        // Count the failure as a sign that this node is cut off, unless the target refused the
-        // connection. That includes a target that accepts connections but does not reply (FROZEN),
-        // because all peers look like that if this node's inbound traffic is blocked.
+        // Every failure except a refused connection is a sign that this node may be cut off. Even
+        // FROZEN (the target accepts connections but does not reply) is such a sign, because all
+        // peers look frozen if this node's inbound traffic is blocked.
         boolean isUnanswered = evidence != FailureEvidence.CONNECTION_REFUSED;
         if (isUnanswered && mayBeOwnFault(probe)) {
             isolation.probeFailed();
@@ -330,8 +330,9 @@ final class Prober {
     }
 
     /**
-     * Whether refused connections indicate crashes rather than a firewall or local network fault.
-     * True if only a few members refuse, or if any two members have recently answered probes.
+     * Returns whether refused connections indicate crashes rather than a firewall or local network
+     * fault. A crash is assumed if only a few members refuse connections. It is also assumed if at
+     * least two members have recently answered probes, which shows that this node's network works.
      */
     private boolean isRefusalCredible() {
         long sinceNanos = context.now() - RECENT_INTERVALS * config.interval().toNanos();

@@ -41,8 +41,8 @@ public final class Gossiper {
     private static final int LEAVE_PACKETS = 64;
 
     /**
-     * The number of batches in which a leaving node sends its leave message. It is chosen so that
-     * each receiver is sent the message at least twice, in case a packet is lost.
+     * The number of batches of leave messages that a leaving node sends. This is enough to send the
+     * message to each of up to {@link #MAX_DIRECT} members twice, in case a packet is lost.
      */
     private static final int LEAVE_ROUNDS = 2 * MAX_DIRECT / LEAVE_PACKETS;
 
@@ -96,14 +96,16 @@ public final class Gossiper {
             if (hasJoined && isWithinLimit && (isSelf || isOwnRefusalReport(news))) {
                 announce(news);
             } else if (news instanceof Rumor.Suspect && isReportedHere(news)) {
-                sender.sendGossip(change.member().id()); // so the suspect can refute at once
+                // Let the suspect say that it is alive.
+                sender.sendGossip(change.member().id());
             }
         }
     }
 
     /**
-     * Returns only the changes since the member's previous metadata version if the full metadata is
-     * too large for a UDP packet and a delta is available. Otherwise, returns the full metadata.
+     * Replaces metadata that is too large for a UDP packet with a delta, which contains only the
+     * changes since the member's previous version. Returns the full metadata if it fits, or if no
+     * delta is available.
      */
     private Rumor.MetadataRumor onlyChanges(Rumor.Metadata metadata, MemberChange change) {
         NodeMetadata before =

@@ -256,8 +256,9 @@ public final class PacketSender {
         List<byte[]> padding = Collections.nCopies(PADDING_BYTES / status.length, status);
         Address earlier = largeTcpRecipient;
         sendRumors(TransportKind.TCP, to, ping(to, sequence), padding, 1);
-        // Sending a large TCP packet marks its recipient for a test with this padded ping. Undo
-        // that for the ping itself, or each test would trigger another one.
+        // The recipient of a large TCP packet is remembered, so that this method can later test
+        // whether such packets reach it. The test ping is itself a large packet, so restore the
+        // previous recipient. Otherwise, each test would trigger another one.
         largeTcpRecipient = earlier;
     }
 

@@ -182,9 +182,10 @@ public final class PropagationTracker {
 
     private void ask(TrackedMember member) {
         Holder holder = holder(member.id());
-        // Metadata that is too large for UDP is announced by its version number, and the receiver
-        // then fetches it from the sender. Leave that announcement out of the first ping, so that
-        // members can get the metadata from each other instead of all fetching it from this node.
+        // The member is pinged until it confirms that it has this node's metadata. If the metadata
+        // is too large for UDP, a ping carries only its version number, which makes the member
+        // fetch it from this node. Omit that number from the first ping, so that members can get
+        // the metadata from each other instead of all fetching it here.
         boolean isSmall = members.self().metadataBytes() <= sender.udpRoom();
         sender.pingWithoutProbe(member, holder.pings > 0 || isSmall);
         holder.pings++;
@@ -253,9 +254,9 @@ public final class PropagationTracker {
         }
 
         /**
-         * Returns the metadata version that members must have for this wait to end. Never exceeds
-         * this node's latest version, because a delayed update may have been reverted before it was
-         * sent.
+         * Returns the version of this node's metadata that the members must confirm. The result is
+         * capped at the node's latest version, because the version originally awaited may never be
+         * published. That happens if an update is reverted while the rate limit delays it.
          */
         private long neededVersion() {
             return Math.min(version, membership.localMember().latestVersion());

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Measures how long members take to answer pings by UDP, and says how long to wait for a reply.
+ * Measures how long members take to answer UDP pings, and derives reply timeouts from these times.
+ * A reply is measured even if it arrives after its probe has ended.
  *
- * <p>A reply counts even if its probe has ended. The attempts of a probe share a sequence number,
- * so a reply is measured from the latest attempt. A lost ping then never looks like a slow member,
- * and the reply to the last attempt gives the true time.
+ * <p>A probe may send several pings with the same sequence number, so a reply does not show which
+ * of them it answers. The time is measured from the latest ping. Measuring from the first would
+ * make a member look slow whenever a ping is lost. If a slow member answers every ping, its last
+ * reply gives the true round-trip time.
  */
 public final class RoundTrips {
     /** The reply timeout as a multiple of the measured round-trip time. */
@@ -50,7 +52,9 @@ public final class RoundTrips {
     private final MemberList members;
     private final Map<Long, Pending> pending = new LruMap<>(MAX_PENDING);
 
-    /** The latest round trip of each of the members that answered last, newest first. */
+    /**
+     * The most recent round-trip times, newest first, with at most one sample per member.
+     */
     private final List<Sample> recent = new ArrayList<>();
 
     private record Pending(NodeId target, long lastSentNanos, int unanswered) {}
@@ -72,7 +76,8 @@ public final class RoundTrips {
      * Records the round-trip time of a UDP ack. An ack that does not come from the pinged member
      * itself is ignored.
      *
-     * @return whether the ack came too late, and has lengthened the wait for this member
+     * @return true if the ack took longer than the reply timeout for this member, and that timeout
+     *     has increased as a result
      */
     public boolean ackReceived(NodeId from, long sequence) {
         Pending ping = pending.get(sequence);

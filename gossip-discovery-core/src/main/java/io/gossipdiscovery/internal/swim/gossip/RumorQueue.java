@@ -55,10 +55,12 @@ final class RumorQueue {
     }
 
     /**
-     * Adds as many queued rumors to a packet as fit, and drops those that were sent often enough.
+     * Adds as many queued rumors to a packet as fit. A rumor is removed from the queue once it has
+     * been sent the required number of times.
      *
-     * @param copies how often to send a suspicion or a refutation
-     * @param lastingCopies how often to send any other rumor
+     * @param copies how many times to send a rumor that a member is suspect, or that a suspect is
+     *     alive after all
+     * @param lastingCopies how many times to send any other rumor
      * @param included a member whose status the caller has already added to the packet, or null
      */
     void fill(PacketWriter packet, int copies, int lastingCopies, @Nullable Address included) {

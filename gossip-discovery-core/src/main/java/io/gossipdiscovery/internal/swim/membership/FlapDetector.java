@@ -30,8 +30,8 @@ final class FlapDetector {
         if (rumor.status() == MemberStatus.LEFT) {
             clearFlapHistory(member);
         } else if (rumor.status() == MemberStatus.DEAD) {
-            // A member's count of failures normally expires after a stable period. Being dead is
-            // not being stable, so stop that timer.
+            // A timer clears a member's failure count once the member has run without failing for a
+            // while. Cancel that timer, because time spent dead must not count.
             cancelFlapExpiry(member);
         } else if (isComeback(member, rumor)) {
             recordReturn(member);
@@ -70,9 +70,9 @@ final class FlapDetector {
         int returns = before == null ? 1 : before.returns() + 1;
         List<String> services = servicesOf(member);
         if (services.isEmpty() && before != null) {
-            // The history remembers the member's services in order to notice when another
-            // application takes over the address. None are known for this run, so keep the earlier
-            // ones.
+            // The member's current services are unknown, so keep those recorded at its previous
+            // failure. They are needed to notice when a different application takes over the
+            // address.
             services = before.services();
         }
         cancelFlapExpiry(member);

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
  */
 record FlapHistory(int returns, int limit, List<String> services, Timers.Timer end) {
     /**
-     * Once a member has been running for this time since its last return, it counts as stable
-     * again, and its earlier returns are forgotten.
+     * How long a member must keep running after its last failure to count as stable again. Its
+     * earlier failures are then forgotten.
      */
     static final long STEADY_NANOS = TimeUnit.SECONDS.toNanos(60);
 

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The members that were removed from the member list without having left. They may still be running
- * behind a network partition, so this node keeps trying to reach them.
+ * The members that were removed from the member list although they did not leave gracefully. They
+ * may still be running behind a network partition, so this node keeps trying to reach them.
  *
  * <p>Entries do not expire, because they may be the only way to find the other side of the
- * partition again. However, another cluster may get the address of a former member. After {@code
- * SyncConfig.forgetAfter}, this node therefore looks only for the very process that it knew, and no
- * longer for any node at its address.
+ * partition again. At first, this node accepts any node that answers at a former member's address.
+ * Once an entry is older than {@code SyncConfig.forgetAfter}, it accepts only the original process,
+ * because the address may now belong to another cluster.
  */
 public final class FormerMembers {
     /** Maximum number of former members. At the limit, the oldest one is dropped. */
@@ -53,8 +53,8 @@ public final class FormerMembers {
     }
 
     /**
-     * Returns whether the member at this address was removed so long ago that another process at
-     * the address must be assumed to belong to another cluster.
+     * Returns whether the member at this address was removed so long ago that the address may have
+     * been reassigned. A new process there is then assumed not to belong to this cluster.
      */
     public boolean mayBeReused(Address address) {
         Entry entry = byAddress.get(address);

@@ -78,8 +78,9 @@ public record InstanceHostValidator(Address owner, Address here) {
     }
 
     /**
-     * Returns whether the node may use a URL. It must be only a path, or have the scheme http or
-     * https and a host that is valid and {@linkplain #allows allowed}.
+     * Returns whether the node may use a URL. A plain path, such as {@code /health}, is accepted.
+     * Any other URL needs the scheme http or https, and a host that is valid and {@linkplain
+     * #allows allowed}.
      */
     public boolean allowsUrl(String url) {
         Matcher parts = URL.matcher(url);

@@ -158,9 +158,10 @@ public final class LocalMember {
         int allowedDebt = isUrgent ? URGENT_CHANGE_BURST - CHANGE_BURST : 0;
         long waitNanos = changeLimit.waitNanos(1 - allowedDebt);
         if (!hasSameRecords) {
-            // This change affects site links or instances announced for other processes, so shorten
-            // the wait that the rate limit imposes. All those processes share this node's limit,
-            // and one that changes constantly must not hold up the updates of the others.
+            // The change affects site links or instances that this node announces for other
+            // processes. Those processes share this node's rate limit, so one that changes
+            // constantly could delay the updates of all others. To prevent that, send the change no
+            // later than CHANGE_NANOS after the previous one.
             waitNanos = Math.min(waitNanos, Math.max(0, sentNanos + CHANGE_NANOS - context.now()));
         }
         pending = new NodeMetadata(1, metadata().labels(), instances, held, links, problems);
@@ -197,9 +198,9 @@ public final class LocalMember {
     }
 
     /**
-     * Refutes a rumor that this node is SUSPECT, DEAD or LEFT, unless nobody can reach it. If this
-     * node has been {@linkplain RejoinHandler out of contact}, the refutation waits until this node
-     * has synchronized its member list with a peer.
+     * Refutes a rumor that this node is SUSPECT, DEAD or LEFT. The rumor is not refuted if no peer
+     * can reach this node. If this node has been {@linkplain RejoinHandler out of contact} with the
+     * cluster, it first synchronizes its member list with a peer.
      */
     public void merge(Rumor.StatusRumor rumor) {
         if (rumor.about().generation() > self.id.generation()) {
@@ -253,8 +254,9 @@ public final class LocalMember {
     }
 
     /**
-     * Handles a rumor that carries only a metadata version. If it is a forged version of this
-     * node's metadata, the node publishes a newer one.
+     * Handles a rumor that carries only the version number of this node's metadata. A number above
+     * the node's current version must be forged. The node then overrides it by publishing a still
+     * higher version.
      */
     public void merge(Rumor.MetadataVersion rumor) {
         if (rumor.version() > self.metadataVersion() && rumor.version() <= WireFormat.MAX_COUNTER) {
@@ -266,7 +268,8 @@ public final class LocalMember {
         if (isLeaving() || !owner.equals(self.id)) {
             return;
         }
-        if (version < WireFormat.MAX_COUNTER / 2) { // far from the limit, so increment it
+        // The version is far from overflowing.
+        if (version < WireFormat.MAX_COUNTER / 2) {
             write(withVersion(metadata(), version + 1));
         } else {
             startGeneration(self.id.generation());
@@ -274,8 +277,9 @@ public final class LocalMember {
     }
 
     /**
-     * Gives this node a new id if another process at its address had a higher {@link
-     * NodeId#generation}, as after a clock was set back. Peers would otherwise ignore this node.
+     * Gives this node a new id if an earlier process at its address had a higher {@link
+     * NodeId#generation}. The generation is derived from the start time, so this can happen after
+     * the clock was set back. Peers would otherwise consider this node outdated and ignore it.
      */
     public void takeGenerationAbove(long generation) {
         if (generation > self.id.generation()) {
@@ -286,7 +290,8 @@ public final class LocalMember {
     private void refute(Rumor.StatusRumor rumor) {
         unrefuted = null;
         if (isLeaving() || !rumor.about().equals(self.id)) {
-            return; // this node has left or taken a new id while the refutation waited
+            // Since the rumor arrived, this node has left or taken a new id.
+            return;
         }
         if (rumor.incarnation() >= WireFormat.MAX_COUNTER) {
             startGeneration(self.id.generation());

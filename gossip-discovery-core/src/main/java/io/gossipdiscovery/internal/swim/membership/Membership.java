@@ -23,9 +23,10 @@ public final class Membership {
     static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     /**
-     * How long to remember a death report that the affected node cannot refute, because its {@link
-     * NodeId#generation} is too close to the maximum to be overridden. Such a report must be
-     * forged. The time is short because the real node counts as dead until the report is forgotten.
+     * How long to remember a forged death report that cannot be refuted. To refute it, the affected
+     * node would need a higher {@link NodeId#generation} than the report names, but that number is
+     * already too close to the maximum. The time is short because the node counts as dead until the
+     * report is forgotten.
      */
     private static final long IRREFUTABLE_SECONDS = 10;
 
@@ -96,8 +97,9 @@ public final class Membership {
     }
 
     /**
-     * Returns whether it is too early to believe a rumor that a member is dead. The member must
-     * first be a suspect for a while, unless it has refused connections from two nodes.
+     * Returns whether it is too early to believe a rumor that a member is dead. Normally, this node
+     * must first have listed the member as SUSPECT for a minimum time. No wait is needed if the
+     * rumor says that the member refused connections from two different nodes.
      */
     private boolean isTooEarly(Rumor.Dead dead, TrackedMember member) {
         return member.isLive()

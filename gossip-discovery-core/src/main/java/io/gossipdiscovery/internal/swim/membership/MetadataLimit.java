@@ -107,7 +107,10 @@ final class MetadataLimit {
         return free;
     }
 
-    /** Frees the large metadata of DEAD and LEFT members. It is fetched again if they return. */
+    /**
+     * Frees the metadata of DEAD and LEFT members, unless it is too small to count against the
+     * memory limit. The metadata is fetched again if the member returns.
+     */
     private void dropMetadataOfDeadMembers() {
         for (TrackedMember member : members.all()) {
             if (!member.isLive() && member.countedMetadataBytes() > 0) {

@@ -30,11 +30,12 @@ final class MetadataLog {
     static final int MAX_KEYS = 1024;
 
     /**
-     * One logged change of the metadata.
+     * One logged change of a member's metadata.
      *
      * @param base the metadata version before the change
      * @param isHeadChanged whether the member's labels or own instances have changed
-     * @param keys the records that were added, changed or removed
+     * @param keys the keys of the other metadata entries that were added, changed or removed. Each
+     *     entry is an instance announced for another process, a site link or a problem
      */
     private record Step(long base, boolean isHeadChanged, Set<RecordKey> keys) {}
 
@@ -57,7 +58,10 @@ final class MetadataLog {
         lastDelta = null;
     }
 
-    /** Returns the changes since a version, or null if the log does not reach back that far. */
+    /**
+     * Returns the metadata changes from version {@code base} to {@code latest}, or null if the log
+     * does not reach back that far.
+     */
     Rumor.@Nullable MetadataDelta deltaFrom(long base, Rumor.Metadata latest) {
         if (lastDelta != null && lastDelta.base() == base) {
             return lastDelta;

@@ -40,8 +40,10 @@ public final class ReceivedMetadata {
     }
 
     /**
-     * Decodes and validates metadata. Any {@link HeldInstance} that is unchanged from the metadata
-     * of {@code known} is reused instead of being decoded again.
+     * Decodes and validates a member's metadata. To save work, each {@link HeldInstance} that has
+     * not changed is taken from the member's previous metadata instead of being decoded again.
+     *
+     * @param known the member with its previous metadata, or null if the member is unknown
      */
     static @Nullable NodeMetadata read(
             Rumor.Metadata rumor,

@@ -33,22 +33,26 @@ public final class RejoinHandler {
     private static final long REPORT_INTERVAL_NANOS = 1_000_000_000L;
 
     /**
-     * Limits how long this node waits for a member list sync before it refutes a suspicion: the
-     * limit is {@code suspicion.minimum} divided by this number. Without a limit, a lost sync reply
-     * would keep the node silent until it is declared dead.
+     * After regaining contact with the cluster, this node synchronizes its member list before it
+     * announces that it is alive. It waits for that sync for at most {@code suspicion.minimum}
+     * divided by this number. Without a limit, a lost sync reply would keep the node silent until
+     * it is declared dead.
      */
     private static final int WAIT_DIVISOR = 4;
 
     private final SwimContext context;
     private final MemberList members;
 
-    /** The members that are suspect or dead only because they do not reply. */
+    /**
+     * The members that are suspect or dead because they did not reply to probes. Members with
+     * stronger evidence of a crash, such as a refused connection, are not included.
+     */
     private final Set<Address> silent = new LinkedHashSet<>();
 
     /**
-     * Whether an unresponsive member was removed from the list while this node was on the minority
-     * side of a partition. The shortened list may no longer show that this node is in the minority,
-     * so this flag is needed to recognize the end of the partition.
+     * Whether this node removed an unresponsive member from its list while a partition cut it off
+     * from most of the cluster. After such removals, the remaining members can look like a
+     * majority. This flag remembers the partition, so that its end is still recognized.
      */
     private boolean hasForgottenMajority;
 
@@ -118,9 +122,9 @@ public final class RejoinHandler {
     }
 
     /**
-     * Returns whether the caller should start a member list sync now. That is the case if this node
-     * has postponed refuting a suspicion until its list is up to date, and this method has not yet
-     * returned true during that wait.
+     * Returns whether the caller should start a member list sync now. A sync is needed while this
+     * node is waiting for an up-to-date member list before it refutes a suspicion. This method
+     * returns true only once for each such wait.
      */
     public boolean takeSyncRequest() {
         boolean isNew = refutation != null && !isSyncRequested;

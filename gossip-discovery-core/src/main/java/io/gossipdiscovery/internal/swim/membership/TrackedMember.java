@@ -36,7 +36,10 @@ public final class TrackedMember {
     /** When the member died or left. Has no meaning while the member is ALIVE or SUSPECT. */
     long diedOrLeftNanos;
 
-    /** Removes a DEAD or LEFT member from the list when it fires. */
+    /**
+     * The timer that removes this member from the member list some time after it has become DEAD or
+     * LEFT.
+     */
     Timers.@Nullable Timer forgetTimer;
 
     /**

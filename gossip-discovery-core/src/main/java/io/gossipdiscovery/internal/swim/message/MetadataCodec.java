@@ -32,14 +32,14 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Converts node metadata to and from bytes. The <em>head</em> has the wire versions of the node,
- * its labels and its own instances. The <em>records</em> follow: one for each instance that the
- * node announces on behalf of another process, one for each link to another site, and one for each
- * problem of the node.
+ * Converts node metadata to and from bytes. The encoding starts with the <em>head</em>, which
+ * contains the protocol versions that the node supports, its labels and its own instances. The
+ * <em>records</em> follow: one for each instance that the node announces on behalf of another
+ * process, one for each link to another site, and one for each problem of the node.
  *
- * <p>A later release can add fields at the end of an instance, of a record or of the whole. Nodes
- * that do not know them still store, hash and pass on the original bytes. So all wire versions
- * share this format.
+ * <p>The format is the same in all protocol versions, because it can be extended. A later release
+ * can append fields to an instance, to a record or to the metadata as a whole. Nodes that do not
+ * know these fields still store, hash and forward the original bytes.
  */
 public final class MetadataCodec {
     private static final HeldInstance ANY_HELD =
@@ -59,9 +59,10 @@ public final class MetadataCodec {
      * Encodes a node's metadata. The node id and the metadata version are not included, because the
      * enclosing {@link Rumor.Metadata} carries them.
      *
-     * @param versions the wire versions that the owner speaks
-     * @throws IllegalArgumentException if labels, own instances and links are larger than {@link
-     *     Limits#OWN_BYTES}, or the whole than {@link Limits#NODE_METADATA_BYTES}
+     * @param versions the wire protocol versions that the node supports
+     * @throws IllegalArgumentException if the node's labels, own instances and links together
+     *     exceed {@link Limits#OWN_BYTES}, or if the entire metadata exceeds {@link
+     *     Limits#NODE_METADATA_BYTES}
      */
     public static byte[] encode(NodeMetadata metadata, WireVersions versions) {
         byte[] head = encodeHead(metadata, versions);
@@ -307,7 +308,10 @@ public final class MetadataCodec {
             tail = in.remaining();
         }
 
-        /** Returns the parts, or null if the bytes do not have the structure of metadata. */
+        /**
+         * Splits a node's encoded metadata into the parts that a delta can replace. Returns null if
+         * the bytes are malformed.
+         */
         public static @Nullable Parts of(byte[] content) {
             try {
                 return new Parts(content);
@@ -316,7 +320,10 @@ public final class MetadataCodec {
             }
         }
 
-        /** Reads the key from the fields that follow the kind of a record. */
+        /**
+         * Reads the key of a metadata record. The caller has already read {@code kind}, which
+         * identifies the record's type.
+         */
         private static RecordKey readKey(int kind, Codec in) {
             return switch (kind) {
                 case RecordKey.HELD_INSTANCE -> InstanceCodec.readKey(in.nextGroup());
@@ -327,14 +334,18 @@ public final class MetadataCodec {
         }
 
         /**
-         * Returns whether this metadata and {@code other} have the same wire versions, labels and
-         * own instances.
+         * Returns whether this metadata and {@code other} have the same head. The head consists of
+         * the node's supported protocol versions, its labels, and the instances that it runs
+         * itself.
          */
         public boolean hasHeadOf(Parts other) {
             return head.equals(other.head);
         }
 
-        /** Returns the keys of the records that are new, changed or gone. */
+        /**
+         * Returns the keys of the metadata records, such as held instances and site links, that
+         * were added, changed or removed since {@code earlier}.
+         */
         public Set<RecordKey> changedSince(Parts earlier) {
             Set<RecordKey> changed = new TreeSet<>();
             Map<RecordKey, ByteBuffer> gone = new LinkedHashMap<>(earlier.records);
@@ -349,9 +360,12 @@ public final class MetadataCodec {
         }
 
         /**
-         * Builds a delta from version {@code base} to this metadata. For each key, it contains the
-         * current record, or a removal if the record no longer exists. The labels and own instances
-         * are included if {@code withHead} is true.
+         * Builds a rumor with the changes from version {@code base} to this metadata.
+         *
+         * @param withHead whether to include the node's labels and the instances that it runs
+         *     itself
+         * @param keys identifies the held instances, site links and problems that have changed. The
+         *     rumor contains the current value of each, or a removal marker if it no longer exists
          */
         public Rumor.MetadataDelta delta(
                 Rumor.Metadata whole, long base, boolean withHead, Set<RecordKey> keys) {

@@ -26,8 +26,8 @@ public final class PacketWriter {
     }
 
     /**
-     * Starts a packet in the lowest of {@link WireVersions#CURRENT}, for a receiver whose versions
-     * are not known.
+     * Starts a packet for a receiver whose supported protocol versions are not known. The packet
+     * uses the lowest version in {@link WireVersions#CURRENT}.
      *
      * @param targetGeneration the receiver's {@link NodeId#generation}, or {@link
      *     WireFormat#ANY_GENERATION} if only its address is known

@@ -8,13 +8,14 @@ import java.util.Locale;
 
 /**
  * Identifies a record in the metadata of a node. A record is an instance announced for another
- * process, the state of a link to another site, or a problem report, and a {@link
- * Rumor.MetadataDelta} replaces or removes single records.
+ * process, the state of a link to another site, or a problem report. A {@link Rumor.MetadataDelta}
+ * replaces or removes individual records.
  *
  * @param kind {@link #HELD_INSTANCE}, {@link #LINK} or {@link #PROBLEM}
- * @param service in lower case; empty for a link or a problem
- * @param site empty for an instance of this site, and for a problem
- * @param id the name of the kind for a problem; empty for a link
+ * @param service the instance's service name in lower case; empty for a link or a problem
+ * @param site the name of the remote site; empty for an instance of the local site, and for a
+ *     problem
+ * @param id the instance id, or the name of the problem's kind; empty for a link
  */
 public record RecordKey(int kind, String service, String site, String id)
         implements Comparable<RecordKey> {
@@ -53,8 +54,9 @@ public record RecordKey(int kind, String service, String site, String id)
     RecordKey readOrWrite(Codec codec) {
         return new RecordKey(
                 codec.int8(kind),
-                // The service name in a key is not validated, and converting non-ASCII letters to
-                // lower case can add bytes. So allow more than the usual length of a name.
+                // The service name gets a higher size limit than other names. A key stores it
+                // unvalidated and in lower case, and some non-ASCII letters take more bytes in
+                // lower case.
                 codec.text(service, Limits.VALUE_BYTES),
                 codec.text(site, Limits.NAME_BYTES),
                 codec.text(id, Limits.NAME_BYTES));

@@ -176,18 +176,24 @@ public sealed interface Rumor {
 
     /**
      * The changes of a member's metadata from version {@code base} to {@code version}. A node that
-     * cannot apply them treats them as a {@link MetadataVersion}.
+     * cannot apply the changes treats this rumor as a {@link MetadataVersion}, which only says that
+     * a new version exists.
      *
-     * @param hash the {@link MetadataCodec#hash} of the result
-     * @param head the member's encoded wire versions, labels and own instances; empty if unchanged
+     * @param hash the {@link MetadataCodec#hash} of the metadata after the changes
+     * @param head the member's supported protocol versions, its labels and the instances that it
+     *     runs itself, in encoded form; empty if unchanged
      * @param records the encoded {@linkplain RecordKey records} that have changed, and a
-     *     {@linkplain RecordKey#REMOVAL removal} for each one that is gone
+     *     {@linkplain RecordKey#REMOVAL removal marker} for each deleted record. A record describes
+     *     one held instance, site link or problem
      */
     record MetadataDelta(
             NodeId about, long base, long version, long hash, byte[] head, List<byte[]> records)
             implements MetadataRumor {
 
-        /** Returns an upper bound for the size of {@code head} and {@code records} in a packet. */
+        /**
+         * Returns an upper bound for the number of bytes that the changed metadata ({@code head}
+         * and {@code records}) takes up in a packet.
+         */
         public int contentBytes() {
             return head.length + records.stream().mapToInt(it -> it.length + 3).sum();
         }

@@ -30,8 +30,9 @@ public final class WireFormat {
     public static final long ANY_GENERATION = 0;
 
     /**
-     * Maximum incarnation and metadata version. If a forged packet pushes either counter to this
-     * value, the affected node takes a new id and restarts both counters.
+     * The maximum value of two counters: a node's metadata version, and its incarnation, which it
+     * raises to show that it is alive when it is suspected. If a forged packet pushes either
+     * counter to this value, the affected node takes a new id and restarts both counters.
      */
     public static final long MAX_COUNTER = 1L << 62;
 

@@ -8,7 +8,9 @@ package io.gossipdiscovery.internal.swim.message;
  * docs/reference/wire-format.md}.
  */
 public record WireVersions(int lowest, int highest) {
-    /** The versions that this release speaks. */
+    /**
+     * The range of wire format versions that this release of the library supports.
+     */
     public static final WireVersions CURRENT = new WireVersions(1, 1);
 
     /**

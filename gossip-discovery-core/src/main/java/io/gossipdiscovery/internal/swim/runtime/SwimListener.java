@@ -120,7 +120,8 @@ public interface SwimListener {
     default void gossipThrottled() {}
 
     /**
-     * Enough members have this node's metadata, or the wait for that has timed out.
+     * Called when a wait started by {@code Swim.awaitVisible} ends. Either the requested fraction
+     * of the members has received this node's metadata, or the wait has timed out.
      *
      * @param waitId the number that the caller passed to {@code Swim.awaitVisible}
      */
@@ -158,17 +159,17 @@ public interface SwimListener {
     default void answerReceived(long sequence, NodeId member, byte @Nullable [] payload) {}
 
     /**
-     * A question of the local application has ended, because all recipients have answered or it
-     * timed out.
+     * Called when this node stops waiting for answers to a request that the application sent with
+     * {@code Messaging.ask}. Either all recipients have answered, or the request has timed out.
      *
-     * @param sequence identifies the question
+     * @param sequence the number that identifies the request
      * @param missing the members that did not answer
      */
     default void questionEnded(long sequence, List<NodeId> missing) {}
 
     /**
-     * This node has announced that it is leaving, and has finished repeating that message against
-     * packet loss. It can now be stopped.
+     * Called when this node has finished announcing that it is leaving, including the repeats that
+     * it sends in case packets are lost. The node can now be stopped.
      */
     default void leaveCompleted() {}
 }

@@ -38,7 +38,8 @@ public final class Timers {
     private long busyUntilNanos;
 
     /**
-     * Subtracted from a clock reading to get {@link #now}: the start time plus all process pauses.
+     * The clock reading at startup, plus the total time for which the process has been paused.
+     * {@link #now} is the current clock reading minus this offset.
      */
     private long offsetNanos;
 
@@ -113,8 +114,9 @@ public final class Timers {
     }
 
     /**
-     * Returns the remaining time for which this machine counts as overloaded because a timer fired
-     * late. The protocol lets this time pass before it gossips or gives up on a probe.
+     * Returns how much longer this machine counts as overloaded, or 0 if it does not. It counts as
+     * overloaded for a while after a timer has fired late. The protocol waits for this time before
+     * it gossips or gives up on a probe.
      */
     public long busyNanos() {
         return Math.max(0, busyUntilNanos - nowNanos);

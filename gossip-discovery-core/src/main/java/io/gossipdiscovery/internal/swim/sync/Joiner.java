@@ -136,7 +136,8 @@ public final class Joiner {
             return; // nobody is missing, so an idle node need not wake up
         }
         startRoundIn(context.withJitter(pauseNanos()));
-        // The first rounds try many addresses, as many nodes may be starting at once.
+        // In the first rounds of pings after startup, ping many addresses at once, because many
+        // other nodes may be starting at the same time.
         boolean isInitial = rounds <= INITIAL_ROUNDS;
         int count = isInitial ? MAX_ADDRESSES_PER_ROUND : 1;
         if (hasPeers) {

@@ -114,7 +114,10 @@ final class MetadataFetcher {
                 && !wasRequested(announced);
     }
 
-    /** Whether this version, or a later one, was requested within the last sync interval. */
+    /**
+     * Returns whether this node has requested the announced version of the member's metadata, or a
+     * later version, within the last sync interval.
+     */
     private boolean wasRequested(Rumor.MetadataRumor announced) {
         long intervalNanos = context.config().sync().interval().toNanos();
         var oldest = requests.values().iterator();

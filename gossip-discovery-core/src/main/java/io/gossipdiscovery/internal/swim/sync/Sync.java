@@ -32,9 +32,9 @@ public final class Sync {
     private static final int MAX_BACKOFF = 5;
 
     /**
-     * When member lists differ, this node normally lets gossip settle before it syncs. If its list
-     * has matched no peer's for this many sync intervals, it syncs even though changes still
-     * arrive.
+     * When its member list differs from a peer's, this node normally postpones the sync while
+     * gossip is still delivering changes. It stops postponing once this many sync intervals have
+     * passed since its list was last equal to that of any peer.
      */
     private static final int MAX_INTERVALS_WITHOUT_MATCH = 2;
 
@@ -91,10 +91,11 @@ public final class Sync {
             return;
         }
         boolean isAlone = members.live().isEmpty();
-        // A seed answers a joining node's first ping with a Pull message. Do not add the seed to
-        // the member list until it has also answered the sync request. Otherwise, all joining nodes
-        // would start probing a seed that is already busy, and might declare it dead. Once syncing
-        // has failed on every transport, add the seed anyway, so that probes can show why.
+        // If this node has no peers yet, a Pull message (a request for recent rumors) is a seed's
+        // answer to its first ping. Do not add the seed to the member list until it has also
+        // answered the sync request. Otherwise, all joining nodes would start probing a seed that
+        // is already busy, and might declare it dead. Once syncing has failed on every transport,
+        // add the seed anyway, because probing it can reveal the cause of the failure.
         boolean waitsForReply =
                 isAlone
                         && packet.message() instanceof Message.Pull
@@ -152,9 +153,11 @@ public final class Sync {
     }
 
     /**
-     * Synchronizes the member list with the peer that reported this node as suspect or dead. If
-     * both lists are already equal, the peer does not answer the sync request. It is therefore
-     * pinged as well: the hash in its ack tells this node that there is nothing to wait for.
+     * Synchronizes the member list with the peer that reported this node as suspect or dead. This
+     * node waits for that sync before it refutes the report.
+     *
+     * <p>The peer is also pinged, because it does not answer a sync request if both lists are
+     * already equal. In that case, the member list hash in its ack ends the wait.
      */
     private void syncBeforeRefuting(NodeId node) {
         attempts = 0;
@@ -257,13 +260,15 @@ public final class Sync {
         if (exchange != null && !membership.localMember().isLeaving()) {
             if (exchange.isAnsweredBy(packet, reply)) {
                 join.syncAnswered();
-                // This node may have been waiting for this reply before refuting a suspicion. Let
-                // it refute first, so that the answer sent below already says that it is alive.
+                // A node that has been out of touch does not refute a suspicion until it has
+                // synchronized its member list, which this reply has just done. Let this node
+                // refute first, so that the answer sent below already says that it is alive.
                 members.rejoinHandler().viewConfirmed();
                 exchange.handleReply(packet, reply);
             }
             if (join.isCatchingUp()) {
-                attempts = 0; // a reply arrived, so the next sync needs no fallback transport
+                // The sync worked, so do not fall back to UDP only or TCP only.
+                attempts = 0;
             }
         }
     }

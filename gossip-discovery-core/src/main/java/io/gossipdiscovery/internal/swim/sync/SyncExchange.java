@@ -26,8 +26,8 @@ import java.util.Set;
  */
 final class SyncExchange {
     /**
-     * Whether a sync uses UDP, TCP or both. If a sync gets no reply, the next one tries the next
-     * value.
+     * Whether a sync uses UDP, TCP or both. While syncs get no reply, successive attempts cycle
+     * through these constants in order.
      */
     enum Path {
         /** The usual choice: UDP for the request and small replies, TCP for large replies. */
@@ -66,8 +66,9 @@ final class SyncExchange {
         this.partner = partner;
         this.path = path;
         this.salt = context.random().nextLong();
-        // In a UDP-only sync, split the member list into as many buckets as possible, so that each
-        // bucket fits into one packet even if the peer knows far more members.
+        // A sync divides the members into buckets and transfers the buckets whose hashes differ. If
+        // only UDP is available, use as many buckets as possible, so that each fits into one packet
+        // even if the peer knows far more members.
         int expectedMembers = isUdpOnly() ? MemberList.CAPACITY : members.clusterSize();
         this.bucketBits = ViewDigest.bucketBits(expectedMembers, sender.udpRoom());
         this.hashes = ViewDigest.hashes(members, bucketBits, salt);
@@ -94,8 +95,8 @@ final class SyncExchange {
     }
 
     /**
-     * Answers a reply to this request with the member data that its sender lacks or has out of
-     * date.
+     * Handles the peer's reply to this sync request. Sends back the member data that is missing or
+     * outdated in the peer's member list.
      */
     void handleReply(Packet packet, Message.SyncReply reply) {
         BitSet buckets = (BitSet) reply.buckets().clone();
@@ -139,8 +140,9 @@ final class SyncExchange {
                 }
             }
         }
-        // If metadata may be forged, prefer TCP so that the peer gets the full content to compare.
-        // Over UDP, large metadata would be reduced to its version number.
+        // If the two nodes have different metadata under the same version number, one copy is
+        // probably forged. Prefer TCP in that case, so that the peer can compare the full content
+        // with its own copy. Over UDP, large metadata would be reduced to its version number.
         send(packet.sender(), statuses, metadata, path == Path.ANY && forged.isEmpty());
     }
 

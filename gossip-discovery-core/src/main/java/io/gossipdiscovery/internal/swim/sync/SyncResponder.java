@@ -39,7 +39,10 @@ final class SyncResponder {
     /** Maximum size of a metadata rumor, not counting the metadata itself. */
     static final int RUMOR_HEADER_BYTES = 40;
 
-    /** Bytes for rumors in a TCP packet. The rest is for its header and message. */
+    /**
+     * Maximum total size of the rumors in one TCP packet, in bytes. It leaves room for the packet's
+     * header and message.
+     */
     private static final int TCP_ROOM = WireFormat.MAX_TCP_BYTES - 1024;
 
     /** Maximum number of sync and metadata requests per sync interval. More are rejected. */
@@ -117,7 +120,8 @@ final class SyncResponder {
         // reply, which saves it a second request.
         boolean lacksMembers = request.metadataCount() < ViewDigest.metadataCount(members);
         long metadataBytes = lacksMembers && !request.isUdpOnly() ? BYTES_PER_SECOND : 0;
-        // Start at a random bucket, so that truncated replies do not always omit the same buckets.
+        // The reply may not have room for all buckets (groups of members) that differ. Start at a
+        // random bucket, so that the same members are not left out every time.
         Collections.rotate(differences, context.random().nextInt(differences.size()));
         List<Part> parts = new ArrayList<>();
         int leftBytes = -1;

@@ -146,8 +146,9 @@ final class ClusterDescriber {
                     answers.put(Key.of(entry), new Answer(reason, ejection));
                     CallStatistics seen = statistics.get(target);
                     if (seen != null && shown.add(target)) {
-                        // Statistics are kept per address, so report them only once. A route can
-                        // list the ingress of another site several times.
+                        // Statistics are kept per address, so report them only for the first entry
+                        // with this address. The address of another site's ingress proxy can occur
+                        // several times in a route.
                         figures.put(Key.of(entry), new Figures(entry, seen));
                     }
                 };
@@ -200,8 +201,8 @@ final class ClusterDescriber {
 
     /**
      * Describes this application's failed attempts to connect to a member. It reports on the first
-     * of the member's instances that the load balancer has ejected, and returns null if there is
-     * none.
+     * of the member's instances that is excluded from load balancing because of connection
+     * failures. Returns null if no instance is excluded.
      */
     @Nullable CallDescriptor calls(Member member) {
         return member.instances().stream()
@@ -263,8 +264,9 @@ final class ClusterDescriber {
                             .forEach(instances::add);
                 });
         // Also list two kinds of service without local instances: those that this application has
-        // tried to call, and those that fail over to another site. Skip a called name such as
-        // orders--west if the catalog has instances for it by now.
+        // tried to call, and those that fail over to another site. Add the first kind only if the
+        // catalog has no instances under that name. For a name such as orders--west, it may have
+        // instances of another site.
         Stream.concat(
                         tries.keySet().stream().filter(it -> catalog.all(it).isEmpty()),
                         catalog.services().stream()
@@ -274,7 +276,8 @@ final class ClusterDescriber {
     }
 
     /**
-     * Describes the services that have no running instance, or whose calls go to another registry.
+     * Describes the services that have no running instance, and those whose instances the load
+     * balancer finds in another registry, such as Eureka, instead of through gossip.
      */
     List<ServiceDescriptor> absent(Map<String, List<InstanceDescriptor>> services) {
         return services.keySet().stream()

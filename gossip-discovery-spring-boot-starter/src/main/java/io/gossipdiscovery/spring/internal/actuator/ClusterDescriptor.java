@@ -28,8 +28,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Response of {@code /actuator/gossip}: the cluster as this node sees it. Members, services, events
- * and counters are null if the request passed the current version.
+ * Response of {@code /actuator/gossip}: the cluster as this node sees it. A client can send the
+ * {@code version} of its previous response as a request parameter. If nothing has changed since
+ * then, members, services, events and counters are null.
  *
  * @param time the current time of this machine
  * @param version token that changes whenever members, services or events change
@@ -40,7 +41,7 @@ import java.util.stream.Stream;
  *     Instances of other sites are not included
  * @param absent the services without a running instance, and those whose calls go to another
  *     registry
- * @param sites the other sites; also null if this site has no link node
+ * @param sites the other sites; also null if no node links this site to another one
  * @param events what happened in the last hour, oldest first
  * @param counters totals since the node started, such as sent packets, by name
  * @param calls statistics about this application's calls to each instance. They change with every

@@ -91,8 +91,8 @@ public record ExplanationDescriptor(
     /**
      * Explains what happened to an instance that has stopped.
      *
-     * @param atAddress the history of its node's address, which may also cover earlier and later
-     *     processes
+     * @param atAddress the history recorded for the address at which the instance's node ran. It
+     *     may include other processes that used the same address earlier or later
      */
     static ExplanationDescriptor of(EndedInstance ended, Explanation atAddress) {
         List<StepDescriptor> steps = new ArrayList<>();

@@ -30,9 +30,10 @@ public final class HealthGroupCheck extends StatusCheck {
     private static final String DEFAULT_GROUP = "readiness";
 
     /**
-     * The name of Spring Boot's readiness component, which is ignored when the health group is
-     * evaluated. The registration already follows readiness events. This component turns UP only
-     * after the instance has been announced as ready, so that announcement must not depend on it.
+     * The name of Spring Boot's readiness health indicator, which is ignored when the health group
+     * is evaluated. The registration already follows readiness events, and handles them before this
+     * indicator turns UP. If the indicator counted, it would keep the instance from being announced
+     * as ready at that point.
      */
     private static final String READINESS_STATE = "readinessState";
 

@@ -53,8 +53,8 @@ public enum InstanceDisplayState {
     }
 
     /**
-     * Returns the most severe state of an instance that a node announces on behalf of another
-     * process, such as a Eureka client.
+     * Returns the state to display for an instance that a node announces on behalf of another
+     * process, such as a Eureka client. If several states apply, the most severe one is returned.
      */
     static InstanceDisplayState of(CatalogEntry held) {
         InstanceDisplayState own = valueOf(held.instance().status().name());
@@ -65,8 +65,9 @@ public enum InstanceDisplayState {
     }
 
     /**
-     * Combines this state with what this application's own calls have shown, and returns the more
-     * severe one.
+     * Returns the state to display, taking into account whether this application's load balancer
+     * has ejected the instance or found it to be an outlier. EJECTED or OUTLIER replaces this state
+     * only if it is more severe.
      */
     InstanceDisplayState with(boolean isEjected, boolean isOutlier) {
         if (isEjected && this != DOWN && !isOfNode()) {

@@ -12,11 +12,12 @@ import java.util.stream.Collectors;
 /**
  * Joins ES modules into one script, in which each module keeps its own scope.
  *
- * <p>A browser imports modules only from URLs. The cluster page cannot refer to any other URL,
- * because it does not know the path at which a gateway shows it.
+ * <p>Without bundling, the browser would have to load each module from its own URL. The actuator's
+ * cluster page cannot build such URLs, because a gateway may serve the page under an unknown path.
  *
- * <p>Modules may use {@code import { a, b } from './file.js';}, {@code export function} and {@code
- * export const}, and must not form a cycle. Then the script behaves as the modules do.
+ * <p>The supported syntax is {@code import { a, b } from './file.js';}, {@code export function} and
+ * {@code export const}. Imports must not form a cycle. Within these limits, the script behaves like
+ * the original modules.
  */
 final class JavaScriptBundler {
     private static final Pattern IMPORT =
@@ -39,10 +40,12 @@ final class JavaScriptBundler {
     }
 
     /**
-     * Returns a script that runs a module after all that it imports.
+     * Bundles the module {@code main} and its imports into one script. Each module runs after the
+     * modules that it imports.
      *
      * @param files returns the content of the file at a path
-     * @throws IllegalStateException if a module breaks the rules above
+     * @throws IllegalStateException if a module uses an unsupported form of import or export, or if
+     *     the imports form a cycle
      */
     static String link(String main, UnaryOperator<String> files) {
         JavaScriptBundler bundler = new JavaScriptBundler(files);

@@ -19,16 +19,18 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Hides each value that contains a key of the cluster, whatever the name of its property, even if
- * the actuator shows all other values. Thread-safe.
+ * Hides every property value that contains one of the cluster's encryption keys from the actuator's
+ * output. This applies regardless of the property's name, and even if the actuator is configured to
+ * show all values. Thread-safe.
  */
 public final class KeySanitizer implements SanitizingFunction {
     /** Matches an encryption key: 32 bytes in Base64, without the optional padding. */
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}");
 
     /**
-     * Matches the name of the encryption key property. Matching by value is not enough, because the
-     * actuator also shows overridden values, which this class never reads.
+     * Matches the name of the encryption key property, whose value is always hidden. Searching
+     * values for the known keys is not enough: the actuator also shows keys that another property
+     * source overrides, and this class does not know those.
      */
     private static final Pattern NAME =
             Pattern.compile("gossip[._]discovery[._]security[._]key", Pattern.CASE_INSENSITIVE);
@@ -42,7 +44,8 @@ public final class KeySanitizer implements SanitizingFunction {
     private final Set<String> keys = ConcurrentHashMap.newKeySet();
 
     /**
-     * Creates a function that hides the keys of {@code security.key} and {@code security.key-file}.
+     * Creates a function that hides the encryption keys configured with {@code security.key} or
+     * {@code security.key-file}.
      */
     public KeySanitizer(Environment environment) {
         this.environment = environment;

@@ -23,8 +23,9 @@ import java.util.List;
  * @param ended the instances that stopped in the last hour, most recent first
  * @param similar known services with a similar name, if this service is UNKNOWN
  * @param failover the share of calls that go to other sites, or null if none do
- * @param remote the instances of other sites to which the service can fail over. It is null if
- *     there are none, and always within {@link ClusterDescriptor#absent}
+ * @param remote the instances of other sites to which the service can fail over, or null if there
+ *     are none. It is also null whenever this descriptor is part of {@link
+ *     ClusterDescriptor#absent}
  */
 public record ServiceDescriptor(
         String name,
@@ -41,7 +42,9 @@ public record ServiceDescriptor(
 
     /** Whether a service gets calls from this application. */
     public enum ServiceState {
-        /** At least one running instance gets calls, and replies to probes. */
+        /**
+         * This application can route calls to at least one running instance that replies to probes.
+         */
         CALLABLE,
         /** All calls go to another site. */
         FAILED_OVER,

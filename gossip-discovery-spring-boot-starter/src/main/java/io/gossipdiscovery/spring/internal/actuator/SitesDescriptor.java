@@ -117,8 +117,9 @@ public record SitesDescriptor(
     }
 
     /**
-     * Summarizes the instances of one service that are imported from another site. An ingress
-     * counts as the number of instances behind it.
+     * Summarizes the instances of one service that are imported from another site. If that site
+     * exposes the service through a proxy (an ingress), the counts refer to the instances behind
+     * the proxy.
      *
      * @param name the site-qualified service name, such as {@code orders--west}
      * @param failover whether the instances also take failover calls to the plain name, such as

@@ -17,9 +17,10 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Lets {@code spring.config.import=configserver:} find the Config Server through gossip. It is a
- * listener so that it runs after the bootstrap initializers of other registries, whose lookup it
- * wraps.
+ * Lets {@code spring.config.import=configserver:} find the Config Server through gossip. Another
+ * registry, such as Eureka, may register its own Config Server lookup in a bootstrap initializer.
+ * This class wraps that lookup, so it is implemented as a listener, which runs after those
+ * initializers.
  */
 public final class ConfigImportListener implements ApplicationListener<ApplicationStartingEvent> {
     @Override
@@ -45,8 +46,9 @@ public final class ConfigImportListener implements ApplicationListener<Applicati
         private static Function create(ConfigurableBootstrapContext bootstrap, Function other) {
             PropertyResolver settings =
                     Objects.requireNonNull(bootstrap.get(PropertyResolver.class));
-            // Skip gossip in a test that names no cluster, so that it does not contact a real
-            // cluster. TestIsolation normally prevents that, but it runs only after this lookup.
+            // Skip gossip in a test that does not set a cluster name of its own, so that the test
+            // does not contact a real cluster. TestIsolation normally prevents that, but it runs
+            // only after the Config Server has been looked up.
             boolean isIsolated =
                     TestIsolation.isInTest()
                             && !TestIsolation.namesCluster(

@@ -58,7 +58,9 @@ public final class ConfigServerLookup
      * Creates the lookup for one application.
      *
      * @param settings returns the local settings, without those from the Config Server
-     * @param otherRegistry is asked first, so that a migrating application starts as it did before
+     * @param otherRegistry looks up a service in another registry, such as Eureka. It is asked
+     *     before gossip, so that an application that is migrating from that registry finds its
+     *     Config Server as before
      */
     public ConfigServerLookup(
             Supplier<GossipDiscoveryProperties> settings,

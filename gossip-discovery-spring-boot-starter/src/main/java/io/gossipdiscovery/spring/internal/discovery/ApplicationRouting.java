@@ -25,10 +25,10 @@ public final class ApplicationRouting {
             new ConcurrentSkipListMap<>(String.CASE_INSENSITIVE_ORDER);
 
     /**
-     * Creates the routing of an application that has not called any service yet.
+     * Creates an instance that has no load balancing state for any service yet.
      *
-     * @param client the discovery client that lists the instances and applies the application's
-     *     filters
+     * @param client the discovery client that lists the service instances and applies the
+     *     application's filters
      */
     public ApplicationRouting(GossipDiscoveryClient client) {
         this.client = client;

@@ -79,8 +79,12 @@ public final class MissingModuleCheck implements SmartInitializingSingleton {
 
     /**
      * Fails the startup if the composite discovery client contains another registry's client.
-     * Spring's simple client is allowed, because it only has fixed addresses. A client written by
-     * the application causes only a warning, because it often serves just a few external services.
+     * Without the migration module, Spring Cloud would use only the first non-empty instance list
+     * instead of merging the lists.
+     *
+     * <p>Spring's {@code SimpleDiscoveryClient} is allowed, because it only has fixed addresses. A
+     * client written by the application causes only a warning, because it often serves just a few
+     * external services.
      */
     private void refuseOthers(List<?> members, Class<?> gossip, Class<?> simple) {
         List<String> others =

@@ -57,8 +57,9 @@ public final class ServiceCaller {
     private boolean hasWarnedOfTls;
 
     /**
-     * The instances from another discovery client, together with gossip's route, which may add
-     * instances of other sites for failover.
+     * The instances that another discovery client has returned for the service. The {@code route}
+     * comes from the gossip catalog, and supplies the instances in other sites to which calls can
+     * fail over.
      */
     private record OtherList(List<ServiceInstance> instances, Route route) {}
 
@@ -112,8 +113,8 @@ public final class ServiceCaller {
     }
 
     /**
-     * Returns whether other instances announce TLS and the one at this address does not, as happens
-     * while a service is switching to TLS.
+     * Returns whether the instance at this address is registered without TLS, although other
+     * instances of the service use TLS. This happens while a service is switching to TLS.
      */
     public synchronized boolean isPlaintextAmongTls(Target address) {
         List<Target> secure =
@@ -233,7 +234,10 @@ public final class ServiceCaller {
         }
     }
 
-    /** Returns which of gossip's instances get the calls, and why the others do not. */
+    /**
+     * Returns the route for this service, which says which instances in the catalog get calls, and
+     * why the others do not. Instances from other registries are not included.
+     */
     public Route route(Catalog catalog, long nowNanos) {
         Route route = router.route(catalog, service);
         if (!(source instanceof Route)) {

@@ -41,7 +41,9 @@ public final class SpringMetadata {
     }
 
     /**
-     * Returns the metadata without {@code cors}, and with a weight of at most {@link #MAX_WEIGHT}.
+     * Returns the metadata in a form that is safe to pass to Spring Cloud. The {@code cors} entry
+     * is removed, because it would break the CORS rules of Spring Cloud Gateway. The {@code weight}
+     * entry is capped at {@link #MAX_WEIGHT}.
      */
     public static Map<String, String> harmless(Map<String, String> metadata) {
         if (!isTooHeavy(metadata) && !metadata.containsKey(CORS)) {

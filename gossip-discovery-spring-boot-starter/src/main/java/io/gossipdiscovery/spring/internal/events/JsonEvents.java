@@ -40,12 +40,13 @@ public final class JsonEvents implements GossipEvents {
     private final Set<Class<?>> readableTypes = ConcurrentHashMap.newKeySet();
 
     /**
-     * Creates the API through which this application exchanges events and questions with others.
+     * Creates the API through which this application exchanges events and requests with other
+     * applications.
      *
      * @param listeners Spring's publisher, which is given each received event
-     * @param types types of events that this application publishes and receives
-     * @param handlers the beans that answer questions of other applications. Read only by {@link
-     *     #subscribe}, because they may depend on this object
+     * @param types the types of events that this application publishes and receives
+     * @param handlers the beans that answer requests from other applications. They are not accessed
+     *     until {@link #subscribe} is called, because they may depend on this object
      */
     public JsonEvents(
             GossipNode node,

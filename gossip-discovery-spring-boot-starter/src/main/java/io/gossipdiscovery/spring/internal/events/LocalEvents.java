@@ -14,13 +14,15 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The events of an application whose discovery is switched off. They reach only its own listeners
- * and handlers, on the calling thread and without being converted to JSON.
+ * The {@link GossipEvents} implementation that is used when discovery is disabled. Events reach
+ * only the application's own listeners and handlers. They are delivered on the calling thread,
+ * without being converted to JSON.
  */
 public final class LocalEvents implements GossipEvents {
 
     /**
-     * A placeholder node id for this application's own answers, because no real node is running.
+     * The node id that {@link #ask} reports as the sender of a local handler's reply. It is a
+     * placeholder, because no real node is running.
      */
     private static final NodeId SELF = NodeId.of(Address.of("127.0.0.1", 7946), Instant.EPOCH, 1);
 

@@ -128,15 +128,15 @@ public final class CallLog {
     }
 
     /**
-     * Records that the load balancer has ejected an instance, and probes the instance's node, which
-     * may be dead. The node may also be alive but have registered a wrong address, so it is told
-     * about the failure, unless the connection merely timed out.
+     * Records that the load balancer has ejected an instance, and probes the instance's node in
+     * case it has died. Unless the connection merely timed out, the failure is also reported to
+     * that node. This lets a live node warn that it may have registered a wrong address.
      */
     private static void ejected(
             GossipDiscovery running, CatalogEntry entry, ConnectionFailure failure) {
         addToHistory(running, entry, Kind.EJECTED, failure.name());
-        // Skip instances of other sites. Their catalog entry names the local link node, which is
-        // not involved in the call.
+        // Skip instances of other sites. For them, entry.node() is the node in this site that
+        // imported the instance, and that node is not involved in the call.
         if (entry.site().isEmpty()) {
             running.checkNow(entry.node().address());
             if (failure != ConnectionFailure.TIMED_OUT) {

@@ -125,9 +125,10 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
      */
     void answered(@Nullable Request<?> request, @Nullable Object response) {
         if (response instanceof ClientHttpResponse) {
-            // Spring passes a raw ClientHttpResponse only if reading its status code has failed.
-            // Count that as a timeout, because for a POST, HttpURLConnection waits for the server
-            // at the moment the status is read.
+            // Spring passes a raw ClientHttpResponse only if it could not read the status code. For
+            // a POST, HttpURLConnection does not wait for the response until the status code is
+            // read, so that is where a read timeout occurs. Therefore, count this case as a
+            // timeout.
             end(request, Outcome.TIMEOUT);
         } else if (response instanceof ResponseData data && data.getHttpStatus() != null) {
             end(request, Outcome.ofHttpStatus(data.getHttpStatus().value()));
@@ -166,8 +167,8 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         }
         ServiceInstance called = call.instance();
         boolean isGateway = GatewayAttempts.urlOf(request) != null;
-        // With verified service names, the called instance is a wrapper with a placeholder host.
-        // The exception may name that host or the real one, so try both.
+        // The verified-names module wraps the called instance and replaces its host with a
+        // placeholder. The exception may name either the placeholder or the real host, so try both.
         ConnectionFailure failure =
                 ClientExceptions.failureOf(exception, called, isGateway)
                         .or(

@@ -61,8 +61,9 @@ public final class ConnectRetry {
      * Runs {@code first}. If that attempt could not connect and the request may be repeated, runs
      * {@code second}.
      *
-     * <p>The exception is always removed from {@link #failedConnections}. Otherwise, if this call
-     * was made by an interceptor of another call, that outer call would be retried too.
+     * <p>The exception of a failed attempt is always removed from {@link #failedConnections}. This
+     * matters if the call was made by an interceptor of another call. The exception then propagates
+     * to that outer call, which would otherwise find it in the map and be retried too.
      */
     <T, E extends Exception> T send(boolean mayRepeat, Attempt<T, E> first, Attempt<T, E> second)
             throws E {
@@ -84,10 +85,10 @@ public final class ConnectRetry {
     }
 
     /**
-     * Sends a request of a reactive client, and retries it once if it could not connect and may be
-     * repeated.
+     * Sends a request for a reactive HTTP client. If the client cannot connect and {@code
+     * mayRepeat} is true, the request is retried once.
      *
-     * @param attempt makes an attempt that avoids the given instances
+     * @param attempt sends the request once, avoiding the instances in the list that it receives
      */
     <T> Mono<T> send(boolean mayRepeat, Function<List<Target>, Mono<T>> attempt) {
         return attempt.apply(List.of())

@@ -67,10 +67,12 @@ public final class ConnectionCheck {
     }
 
     /**
-     * Starts a check, and returns at once.
+     * Starts a test connection to an instance in the background.
      *
-     * @param seen how the client failed. If it is {@code TLS}, the check includes a handshake
-     * @return how the check failed, or empty if it could connect. Never completes exceptionally
+     * @param seen the connection failure that the application's HTTP client ran into. If it is
+     *     {@code TLS}, the test includes a TLS handshake
+     * @return a future with the failure of the test connection, which is empty if it succeeded. The
+     *     future never completes exceptionally
      */
     CompletableFuture<Optional<ConnectionFailure>> start(
             String service, Target address, ConnectionFailure seen) {
@@ -116,8 +118,10 @@ public final class ConnectionCheck {
     }
 
     /**
-     * Returns whether a TLS handshake with the instance succeeds. Without verified service names,
-     * the clients' trust store is unknown, so this tries each SSL bundle and the JVM's default.
+     * Returns whether a TLS handshake with the instance succeeds. If this library verifies the
+     * service's certificate, the handshake uses the same TLS settings as real calls. Otherwise, the
+     * trust store of the application's HTTP clients is unknown, so each SSL bundle and the JVM's
+     * default are tried.
      */
     private boolean anyHandshakeSucceeds(String service, Target address) {
         if (security != null && security.appliesTo(service)) {

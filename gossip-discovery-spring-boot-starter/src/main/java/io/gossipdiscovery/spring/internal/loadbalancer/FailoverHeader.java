@@ -61,8 +61,8 @@ public final class FailoverHeader {
     }
 
     /**
-     * Returns whether an outgoing request already has the failover header for this service, as
-     * happens when a gateway forwards it.
+     * Returns whether an outgoing request already has a {@code Gossip-Failover} header that names
+     * this service. That happens when a gateway forwards a request that came from another site.
      */
     static boolean isOn(Request<?> request, String service) {
         RequestData data = GatewayAttempts.dataOf(request);
@@ -71,14 +71,18 @@ public final class FailoverHeader {
     }
 
     /**
-     * Returns whether this thread is serving a request for the service that has failed over from
-     * another site.
+     * Returns whether the request that this thread is serving is a failover call from another site
+     * to the given service.
      */
     static boolean hasArrived(String service) {
         return HAS_SERVLETS && service.equalsIgnoreCase(Servlets.header());
     }
 
-    /** Does the same as {@link #hasArrived(String)} for a call that may be made by WebFlux. */
+    /**
+     * Returns whether the request being served is a call to the service that has failed over from
+     * another site. Unlike {@link #hasArrived(String)}, it also looks for a WebFlux request in the
+     * Reactor context.
+     */
     static boolean hasArrived(String service, ContextView context) {
         return service.equalsIgnoreCase(IncomingRequest.failoverHeader(context))
                 || hasArrived(service);
@@ -118,7 +122,10 @@ public final class FailoverHeader {
         }
     }
 
-    /** Adds the header to the calls of {@code WebClient}. */
+    /**
+     * Adds the {@code Gossip-Failover} header to {@code WebClient} requests that go to another
+     * site.
+     */
     public static final class ForWebClient implements LoadBalancerClientRequestTransformer {
         @Override
         public ClientRequest transformRequest(ClientRequest request, ServiceInstance instance) {

@@ -90,8 +90,9 @@ final class GatewayAttempts {
         try {
             data.getAttributes().put(ATTRIBUTE, new History(attempt, targets));
         } catch (UnsupportedOperationException e) {
-            // Read-only attributes mean that this is a WebClient request, which has merely
-            // inherited them from a gateway request. There is nothing to record.
+            // The attributes are read-only, so this is a WebClient request that has merely
+            // inherited the attributes of a gateway request. Only the gateway's own attempts need
+            // to be recorded.
         }
     }
 

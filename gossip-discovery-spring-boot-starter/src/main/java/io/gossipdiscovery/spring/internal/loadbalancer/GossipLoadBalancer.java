@@ -67,8 +67,8 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
         this.lookup = lookup;
         this.reporter = reporter;
         ServiceInstanceListSupplier inner = supplier;
-        // Compare exact classes, because a subclass may filter instances in its own way and must
-        // not be skipped.
+        // Bypass Spring's retry, caching and zone suppliers. Compare exact classes, because a
+        // subclass may filter instances in its own way and must still be called.
         while (inner.getClass() == RetryAwareServiceInstanceListSupplier.class
                 || inner.getClass() == CachingServiceInstanceListSupplier.class
                 || inner.getClass() == ZonePreferenceServiceInstanceListSupplier.class) {
@@ -159,9 +159,9 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     }
 
     /**
-     * Runs the supplier chain again with the instances that {@code offer} selects, or completes
-     * empty if these are no more than {@code previous} selected. Suppliers may be stateful, so they
-     * must not run twice on the same list.
+     * Runs the chain of {@code ServiceInstanceListSupplier}s again if {@code offer} selects more
+     * instances than {@code previous} does. Otherwise it completes empty, because suppliers may be
+     * stateful and must not run twice on the same list.
      */
     private Mono<List<ServiceInstance>> ifWider(Question question, Offer offer, Offer previous) {
         return lookup.offer(offer, question.staysInSite).size()

@@ -12,8 +12,9 @@ import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
 /**
- * What the load balancer needs to know about the request that a WebFlux application is serving. It
- * reaches the calls that are made for this request through Reactor's context.
+ * Holds what the load balancer needs to know about the request that a WebFlux application is
+ * serving. This object is stored in the Reactor context, where the outgoing calls made for that
+ * request can read it.
  */
 public final class IncomingRequest {
     private final @Nullable String failoverHeader;
@@ -39,8 +40,10 @@ public final class IncomingRequest {
     }
 
     /**
-     * Tracks each incoming request. This filter runs first, so that the only cancellations it sees
-     * are those by the server.
+     * Puts an {@link IncomingRequest} into the Reactor context of each request, and records whether
+     * the client disconnects. The server signals a disconnect by cancelling the request. This
+     * filter runs first, so that it cannot mistake a cancellation by another filter for a
+     * disconnect.
      */
     public static final class Filter implements WebFilter, Ordered {
         @Override

@@ -33,8 +33,9 @@ import java.util.function.Supplier;
 
 /**
  * Wraps the discovery clients that Spring Cloud LoadBalancer uses for one service. Each lookup
- * refreshes the {@link ServiceCaller}, and returns either the preferred instances or a wider set,
- * as selected by an {@link Offer}. Thread-safe.
+ * updates the {@link ServiceCaller} with the current instances. An {@link Offer} determines whether
+ * the lookup returns only the highest-priority instances or fallback instances as well.
+ * Thread-safe.
  */
 public final class InstanceLookup {
     private final GossipNode node;
@@ -51,23 +52,24 @@ public final class InstanceLookup {
 
     /**
      * The lookups in progress that ask for fallback instances as well as the preferred ones. If a
-     * supplier switches threads, {@link #current} is not available, so this set decides which
-     * instances it gets.
+     * {@code ServiceInstanceListSupplier} switches threads, {@link #current} cannot tell which
+     * lookup it belongs to. The supplier then gets the widest selection of instances that any
+     * lookup in this set asks for.
      */
     private final Set<Query> widerQueries = ConcurrentHashMap.newKeySet();
 
     /**
-     * The parameters of one instance lookup: how wide a set of instances to return, and whether to
-     * exclude other sites.
+     * The parameters of one instance lookup. They say whether to return fallback instances as well
+     * as the preferred ones, and whether to exclude instances in other sites.
      */
     static final class Query {
         final Offer offer;
         final boolean staysInSite;
 
         /**
-         * A fast way to refresh the service's instances, which the lookup hands back to the load
-         * balancer for later calls. It is null if instances can come from anywhere but gossip or
-         * static configuration.
+         * An action that refreshes the service's instances cheaply. The lookup sets this field, so
+         * that the load balancer can use the action for later calls. It is set only if all
+         * instances come from gossip or static configuration, and is null otherwise.
          */
         volatile @Nullable Mono<Void> quickUpdate;
 
@@ -97,10 +99,12 @@ public final class InstanceLookup {
     }
 
     /**
-     * Subscribes to an instance supplier, and returns the first list that it emits. The query
-     * reaches the wrapped discovery client through a thread-local. If the supplier switches
-     * threads, that client falls back to the largest set of instances that any running query asks
-     * for.
+     * Subscribes to an instance supplier, and returns the first list that it emits.
+     *
+     * <p>The query tells the discovery client behind the supplier which instances to return, for
+     * example only the preferred ones. It is passed in a thread-local, so it is lost if the
+     * supplier switches threads. The client then returns enough instances for every query in
+     * progress.
      */
     Mono<List<ServiceInstance>> ask(Supplier<Flux<List<ServiceInstance>>> supplier, Query query) {
         return new Mono<>() {

@@ -12,8 +12,9 @@ final class LaterInterceptors {
     private LaterInterceptors() {}
 
     /**
-     * Returns an action that resets the interceptor chain for a retry, or null if that is not
-     * possible.
+     * Returns an action that resets the interceptor chain for a retry. The action does nothing
+     * here, because Spring Framework 7 needs no reset. The Spring Boot 3 version of this method
+     * returns null if a reset is not possible.
      */
     static @Nullable Runnable mark(LoadBalancerRequest<?> call) {
         return () -> {};

@@ -9,8 +9,8 @@ import org.springframework.aot.hint.annotation.Reflective;
 import java.io.IOException;
 
 /**
- * Adds {@link ConnectRetry} to Feign clients, so that a safe request is retried if it cannot
- * connect.
+ * Adds {@link ConnectRetry} to Feign clients, so that a GET, HEAD or OPTIONS request without a body
+ * is retried if the client cannot connect.
  */
 public final class RetryingFeignCapability implements Capability {
     private final ConnectRetry connectRetry;

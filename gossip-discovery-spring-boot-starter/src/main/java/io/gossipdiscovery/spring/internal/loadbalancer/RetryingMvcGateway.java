@@ -20,8 +20,9 @@ import java.io.IOException;
 import java.net.URI;
 
 /**
- * Gives Spring Cloud Gateway on WebMVC a retry for safe requests without a body. Wraps the part
- * that sends the request, which runs after all filters.
+ * Makes Spring Cloud Gateway on WebMVC retry a request if it cannot connect. Only GET, HEAD and
+ * OPTIONS requests without a body are retried. This class wraps the gateway's {@link
+ * ProxyExchange}, which sends the request after all filters have run.
  */
 public final class RetryingMvcGateway implements ProxyExchange {
     private final ProxyExchange sender;
@@ -81,9 +82,10 @@ public final class RetryingMvcGateway implements ProxyExchange {
             if (body.isFinished()) {
                 return false;
             }
-            // Some servers do not report an empty body as finished until it is read, so look at the
-            // headers. They cannot be trusted if a filter has replaced the body, or with HTTP/2,
-            // which needs no header for a body. Assume a body in those cases.
+            // On some servers, isFinished() is false for an empty body until the stream is read. So
+            // check the Content-Length and Transfer-Encoding headers instead. These headers prove
+            // nothing if a filter has replaced the body, or with HTTP/2, which can send a body
+            // without them. Assume that there is a body in those two cases.
             ServletRequest original = request;
             while (original instanceof ServletRequestWrapper wrapper) {
                 original = wrapper.getRequest();

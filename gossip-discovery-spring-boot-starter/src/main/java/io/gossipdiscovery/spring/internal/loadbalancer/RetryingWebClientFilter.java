@@ -17,7 +17,7 @@ import java.util.List;
 /**
  * Adds {@link ConnectRetry} to {@code WebClient}, and reports cancelled calls.
  *
- * <p>The class is not final, because the module for verified names wraps it in a proxy.
+ * <p>The class is not final, because the {@code verified-names} extension wraps it in a proxy.
  */
 public class RetryingWebClientFilter extends ReactorLoadBalancerExchangeFilterFunction {
     private final @Nullable ConnectRetry connectRetry;

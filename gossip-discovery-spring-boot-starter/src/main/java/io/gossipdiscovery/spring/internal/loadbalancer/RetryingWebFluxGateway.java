@@ -42,12 +42,12 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Makes Spring Cloud Gateway on WebFlux retry on another instance if it cannot connect. It proxies
- * the {@link NettyRoutingFilter}, because a separate retry filter could not be ordered after all
- * other filters, which would then run twice.
+ * Makes Spring Cloud Gateway on WebFlux retry on another instance if it cannot connect. The retry
+ * is added by a proxy around the {@link NettyRoutingFilter}. A separate retry filter could not be
+ * placed last in the chain, so each retry would run the filters after it again.
  *
- * <p>The routing filter asks for the request body only once it is connected. If it has not asked,
- * nothing was sent, so a request with any method can be retried.
+ * <p>The routing filter reads the request body only once it is connected. If it fails before that
+ * point, nothing has been sent, so the request can be retried whatever its HTTP method.
  */
 public final class RetryingWebFluxGateway implements BeanPostProcessor {
     private static final GatewayFilterChain END = exchange -> Mono.empty();

@@ -14,9 +14,10 @@ import reactor.core.publisher.Mono;
 import java.util.List;
 
 /**
- * Reports the cancellations of a {@code WebClient} that has Spring Cloud LoadBalancer's own retry.
+ * Extends Spring Cloud LoadBalancer's retry filter for {@code WebClient}, so that the load balancer
+ * is told when a request is cancelled. Spring Cloud itself does not report cancellations.
  *
- * <p>The class is not final, because the module for verified names wraps it in a proxy.
+ * <p>The class is not final, because the {@code verified-names} module wraps it in a proxy.
  */
 public class SpringRetryWebClientFilter extends RetryableLoadBalancerExchangeFilterFunction {
     public SpringRetryWebClientFilter(

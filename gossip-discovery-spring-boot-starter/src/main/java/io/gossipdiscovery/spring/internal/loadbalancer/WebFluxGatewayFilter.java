@@ -18,8 +18,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Reports the cancelled calls of Spring Cloud Gateway on WebFlux, and adds the {@link
- * FailoverHeader} to its calls.
+ * A filter for Spring Cloud Gateway on WebFlux. It tells the load balancer when a call is
+ * cancelled, and adds the {@link FailoverHeader} to the gateway's outgoing requests.
  */
 public final class WebFluxGatewayFilter implements GlobalFilter, HttpHeadersFilter, Ordered {
     @Override

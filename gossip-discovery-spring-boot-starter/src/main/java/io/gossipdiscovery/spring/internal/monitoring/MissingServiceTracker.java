@@ -43,8 +43,8 @@ public final class MissingServiceTracker {
     public record Tries(String service, Found found, Instant first, Instant last) {}
 
     /**
-     * Records where a call to a service found an instance, if anywhere. Takes no lock if gossip had
-     * an instance.
+     * Records whether the lookup for a call found an instance through gossip, in another registry,
+     * or not at all. This method takes no lock if the instance was found through gossip.
      */
     public void add(String service, Found found, Instant now) {
         if (found == Found.BY_GOSSIP && tries.isEmpty()) {
@@ -65,8 +65,8 @@ public final class MissingServiceTracker {
     }
 
     /**
-     * Returns the latest series of call attempts for each service, omitting those older than an
-     * hour.
+     * Returns one entry for each service for which gossip had no instance when the application last
+     * called it. Services that have not been called in the last hour are omitted.
      */
     public List<Tries> list(Instant now) {
         return tries.values().stream().filter(it -> isRemembered(it, now)).toList();

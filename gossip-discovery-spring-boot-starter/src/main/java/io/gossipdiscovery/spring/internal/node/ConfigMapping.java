@@ -27,7 +27,10 @@ import java.util.stream.Stream;
 
 /** Builds the configuration of the node from the application's settings, and checks them. */
 public final class ConfigMapping {
-    /** Prefix of a seed without a port, {@code dns:name}. All nodes must then use the same port. */
+    /**
+     * The prefix of a seed of the form {@code dns:name}. Such a seed is contacted on this node's
+     * own port number, so all nodes must use the same port.
+     */
     private static final String DNS = "dns:";
 
     private ConfigMapping() {}
@@ -96,7 +99,8 @@ public final class ConfigMapping {
     }
 
     /**
-     * Returns {@code join.ready-seeds} in the form that the node uses for its seeds.
+     * Returns the validated entries of {@code join.ready-seeds}. As with ordinary seeds, {@code
+     * dns:name} is converted to {@code name:port}, using this node's port.
      *
      * @throws InvalidGossipPropertyException if an entry is invalid
      */

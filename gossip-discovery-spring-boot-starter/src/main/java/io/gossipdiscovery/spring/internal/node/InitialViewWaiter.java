@@ -30,15 +30,21 @@ public final class InitialViewWaiter {
     private static final Duration MIN_WAIT = Duration.ofSeconds(2);
 
     /**
-     * The minimum timeout for lookups at startup once a peer has answered. It is longer than {@link
-     * #MIN_WAIT}, because that peer's member list is about to arrive.
+     * Replaces {@link #MIN_WAIT} once a peer has answered. It is then worth letting service lookups
+     * wait longer, because that peer's member list is about to arrive.
      */
     private static final long MIN_NANOS_WITH_PEER = TimeUnit.SECONDS.toNanos(5);
 
-    /** Maximum number of services for which a warning about a premature lookup is logged. */
+    /**
+     * A warning is logged if a service lookup is answered before this node has received the
+     * cluster's member list. This is the maximum number of services to warn about.
+     */
     private static final int MAX_WARNINGS = 64;
 
-    /** How often a waiting lookup checks whether it may continue. */
+    /**
+     * How often a service lookup that is waiting for the node's initial member list checks whether
+     * the wait is over.
+     */
     public static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     private static final boolean HAS_REACTOR =

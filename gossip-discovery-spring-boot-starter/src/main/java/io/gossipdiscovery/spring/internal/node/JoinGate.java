@@ -8,17 +8,23 @@ import java.util.Optional;
  * cluster, a rollout would remove the old instances while callers cannot find the new ones.
  *
  * <p>A seed that does not reply delays readiness only for a limited time, because its DNS entry may
- * be stale. Nodes that the platform lists as ready are awaited indefinitely. This class has no
- * clock and does no I/O.
+ * be stale. In contrast, {@code join.ready-seeds} lists nodes that a platform such as Kubernetes
+ * knows to be ready. While there are such nodes, the application waits without a time limit until
+ * it has joined one of them.
+ *
+ * <p>This class has no clock and does no I/O.
  */
 final class JoinGate {
 
-    /** The longest wait for seeds if the platform does not say which nodes are ready. */
+    /**
+     * The maximum time for which unresponsive seeds delay the application's readiness. It applies
+     * if {@code join.ready-seeds} is not set.
+     */
     static final Duration SEED_WAIT = Duration.ofSeconds(30);
 
     /**
-     * How long a DNS response without ready nodes may be out of date. The DNS server of Kubernetes
-     * caches it for 30 s, and the JVM asks again only every 10 s.
+     * How long DNS may keep reporting that no node is ready after one has become ready. The DNS
+     * server of Kubernetes caches that response for 30 s, and the JVM asks again only every 10 s.
      */
     static final Duration STALE_DNS = Duration.ofSeconds(35);
 
@@ -35,19 +41,22 @@ final class JoinGate {
 
         ReadyNodes readyNodes();
 
-        /** Returns whether the node has seeds, and none of their names has an address. */
+        /**
+         * Returns whether seeds are configured, but none of them resolves to an IP address.
+         */
         boolean areSeedsUnknown();
 
         /**
-         * Returns whether a seed may be running without being a member. A seed that refuses
-         * connections is known not to run.
+         * Returns whether any seed is missing from the member list for an unknown reason. A seed
+         * that refuses connections does not count, because it is evidently not running.
          */
         boolean hasUnexplainedSeed();
 
         /**
          * Returns whether the node has instances and peers, but no peer has reached its advertised
-         * address. If the platform lists some peers as ready, only those count, because new nodes
-         * behind the same NAT may reach only each other.
+         * address. If {@code join.ready-seeds} resolves to other nodes, one of those must have
+         * reached it. Any other peer is not enough, because new nodes behind the same NAT may be
+         * reachable only by each other.
          */
         boolean isUnreachable();
     }
@@ -76,10 +85,12 @@ final class JoinGate {
     private Duration distrustDnsUntil;
 
     /**
-     * Creates the gate for one start of the application.
+     * Creates a gate that decides when a starting application may become ready. Each start needs a
+     * new gate.
      *
-     * @param isAutomatic whether to also wait for unresponsive seeds, and for a peer to reach this
-     *     node. Otherwise, only {@code join.ready-seeds} can delay readiness
+     * @param isAutomatic if false, only the setting {@code join.ready-seeds} can delay readiness.
+     *     If true, the application also waits for seeds that do not reply, and for a peer to reach
+     *     this node
      * @param now the time since the start of the node
      */
     JoinGate(boolean isAutomatic, Duration now) {
@@ -107,7 +118,8 @@ final class JoinGate {
             case NONE -> {
                 if (facts.areSeedsUnknown()) {
                     distrustDnsUntil =
-                            // The ready seeds may resolve later than the seeds.
+                            // Once DNS works again, the names in join.ready-seeds may take longer
+                            // to resolve than the ordinary seeds.
                             now.plus(STALE_DNS);
                     yield Optional.of(Reason.NO_DNS);
                 }

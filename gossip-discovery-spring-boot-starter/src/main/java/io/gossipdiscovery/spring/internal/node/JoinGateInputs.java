@@ -53,8 +53,8 @@ record JoinGateInputs(GossipDiscovery node, List<String> readySeeds) implements 
     @Override
     public boolean hasUnexplainedSeed() {
         // Resolve the configured seeds again, because the node's cached addresses can be 30 s old.
-        // For SeedSource beans, which follow the configured seeds in the node's list, use the
-        // cached addresses.
+        // For seeds from SeedSource beans, use the cached addresses. The node lists the configured
+        // seeds first, so skip() leaves only the seeds from those beans.
         return Stream.concat(
                         SeedLists.lookUp(NodeAccess.inspect(node).config().seeds()).stream(),
                         NodeAccess.inspect(node).seeds().stream()

@@ -48,9 +48,11 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     private volatile boolean isClosed;
 
     /**
-     * Creates a node that uses the real network and joins through the seeds in {@code config}.
+     * Creates a lifecycle whose node uses the real network and joins through the seeds in {@code
+     * config}.
      *
-     * @param grace maximum time for the last events and the leave message at shutdown
+     * @param grace the maximum time at shutdown for delivering pending events and announcing that
+     *     the node is leaving
      */
     public NodeLifecycle(NodeConfig config, Duration grace) {
         this(config, grace, NodeAccess::start);
@@ -59,8 +61,10 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     /**
      * Creates a lifecycle that starts its node with a custom function, for example to add seeds.
      *
-     * @param grace maximum time for the last events and the leave message at shutdown
-     * @param starter starts a node with the settings that it gets, at each start of the context
+     * @param grace the maximum time at shutdown for delivering pending events and announcing that
+     *     the node is leaving
+     * @param starter the function that starts a node from a configuration. It is called each time
+     *     the application context starts
      */
     public NodeLifecycle(
             NodeConfig config, Duration grace, Function<NodeConfig, GossipDiscovery> starter) {
@@ -71,10 +75,12 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
      * Creates a lifecycle with a custom start function, and a timeout for lookups that wait for the
      * node to join.
      *
-     * @param grace maximum time for the last events and the leave message at shutdown
-     * @param joinTimeout how long after each start {@link #awaitCatalog} waits, if that is more
-     *     than 2 s
-     * @param starter starts a node with the settings that it gets, at each start of the context
+     * @param grace the maximum time at shutdown for delivering pending events and announcing that
+     *     the node is leaving
+     * @param joinTimeout how long {@link #awaitCatalog} waits for the node to join, measured from
+     *     each start of the node. A value below 2 s is raised to 2 s
+     * @param starter the function that starts a node from a configuration. It is called each time
+     *     the application context starts
      */
     public NodeLifecycle(
             NodeConfig config,

@@ -8,8 +8,9 @@ import org.springframework.cloud.commons.util.InetUtilsProperties;
 import org.springframework.core.env.Environment;
 
 /**
- * Makes the node's configuration from the application's settings, and chooses its addresses again
- * for each later start. A process that is restored from a checkpoint may run on another machine.
+ * Creates the node's configuration from the application's settings. The node's addresses are chosen
+ * again whenever it restarts, because the process may have been restored from a checkpoint on
+ * another machine.
  */
 public final class NodeSettings {
     private final Environment environment;
@@ -23,8 +24,9 @@ public final class NodeSettings {
     }
 
     /**
-     * Returns the configuration for the first start. It is not called if the application defines
-     * its own {@link NodeConfig} bean.
+     * Builds the node's initial configuration from the properties. After a restart of the
+     * application context, {@link #next} rebuilds it. This method is not called if the application
+     * defines its own {@link NodeConfig} bean.
      */
     public NodeConfig first(GossipDiscoveryProperties properties) {
         isUsed = true;
@@ -43,7 +45,9 @@ public final class NodeSettings {
         }
         NodeConfig now =
                 ConfigMapping.toConfig(GossipDiscoveryProperties.current(environment), inetUtils);
-        BindConfig ports = first.bind(); // Keep the ports, which may be the random fallback.
+        // Keep the requested ports. They are 0 (any free port) if the default ports were all in
+        // use.
+        BindConfig ports = first.bind();
         return now.bind(now.bind().withPorts(ports.firstPort(), ports.lastPort()));
     }
 }

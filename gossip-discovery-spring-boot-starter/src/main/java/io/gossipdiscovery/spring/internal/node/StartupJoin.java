@@ -25,10 +25,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Holds back the readiness of a starting application until callers can find it. With {@code
- * join.timeout} or {@code join.required}, it first waits until this node has found a peer and knows
- * the services of all its peers. Then it waits for the {@link JoinGate}. Times count from the start
- * of the node, so an application whose lookups have already waited does not wait again.
+ * Delays the readiness of a starting application until callers can find it. If {@code join.timeout}
+ * or {@code join.required} is set, it first waits until this node has found a peer and knows the
+ * services of all its peers. Then it waits until the {@link JoinGate} allows the application to
+ * become ready.
+ *
+ * <p>Timeouts are measured from the start of the node. If a service lookup has already waited for
+ * the cluster during startup, that time counts towards them.
  *
  * <p>This {@link ApplicationRunner} runs first, so later runners can call services. The web server
  * already accepts requests, but Spring Boot reports readiness only after all runners.

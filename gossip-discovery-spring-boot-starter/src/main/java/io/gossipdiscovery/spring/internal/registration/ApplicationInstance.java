@@ -160,8 +160,10 @@ final class ApplicationInstance {
     }
 
     /**
-     * Returns whether other nodes can use the address that a server listens on. They cannot if it
-     * is loopback and the node's is not, or if they reach this machine through a NAT.
+     * Returns whether other nodes can connect to the address that a server listens on. This is
+     * assumed if the local node advertises a loopback address. Otherwise, the server's address must
+     * be neither loopback nor link-local, and the node must advertise an address of this machine
+     * rather than that of a NAT.
      */
     static boolean isReachable(Address server, Address node) {
         return node.isLoopback()

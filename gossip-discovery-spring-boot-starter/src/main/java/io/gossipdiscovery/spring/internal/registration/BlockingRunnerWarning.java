@@ -22,7 +22,10 @@ import java.util.concurrent.TimeUnit;
  */
 public final class BlockingRunnerWarning
         implements ApplicationListener<SpringApplicationEvent>, AutoCloseable {
-    /** Time that the runners may take together before the warning. */
+    /**
+     * How long all {@code ApplicationRunner} and {@code CommandLineRunner} beans may run in total
+     * before a warning is logged.
+     */
     public static final Duration LIMIT = Duration.ofSeconds(30);
 
     private static final Logger log = LoggerFactory.getLogger(BlockingRunnerWarning.class);

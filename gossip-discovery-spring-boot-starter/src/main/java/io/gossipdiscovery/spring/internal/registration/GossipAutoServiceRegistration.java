@@ -37,8 +37,9 @@ import java.util.concurrent.TimeUnit;
  * Registers this application after its web server has started. Callers see it as {@code STARTING}
  * until it is ready, then as {@code UP}.
  *
- * <p>At shutdown this is the first to stop: callers see {@code DRAINING} while the web server still
- * answers. Spring Cloud's {@code AbstractAutoServiceRegistration} deregisters too late for that.
+ * <p>At shutdown, this bean stops in the first lifecycle phase, so callers see the application as
+ * {@code DRAINING} while its web server still answers. This class does not extend Spring Cloud's
+ * {@code AbstractAutoServiceRegistration}, which deregisters too late to give callers that warning.
  */
 public final class GossipAutoServiceRegistration
         implements AutoServiceRegistration,

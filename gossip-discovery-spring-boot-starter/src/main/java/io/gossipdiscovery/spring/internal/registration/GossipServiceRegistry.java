@@ -25,13 +25,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Registers instances of this application, so that other nodes find them.
+ * Registers instances of this application, so that other nodes find them. Thread-safe.
  *
  * <p>An operator can override the status of an instance with {@link #setStatus}, for example
- * through the endpoint {@code serviceregistry}. The override ends with {@link #CANCEL_OVERRIDE}.
- * For the application's automatic registrations, {@code UP} does the same, so they keep following
- * its readiness. At shutdown, an instance that is {@code UP} becomes {@code DRAINING}. Any other
- * status stays. Thread-safe.
+ * through the {@code serviceregistry} endpoint. Setting {@link #CANCEL_OVERRIDE} removes the
+ * override. For an automatically registered instance, setting {@code UP} also removes it, so that
+ * the status follows the application's readiness again.
+ *
+ * <p>At shutdown, an instance that is {@code UP} becomes {@code DRAINING}. Any other status is left
+ * unchanged.
  */
 // Not final, so that Spring AOP can create a class-based proxy if an aspect matches this bean.
 public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration>, SmartLifecycle {
@@ -166,8 +168,9 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
     }
 
     /**
-     * Overrides the status of a registered instance. Ending the override of the application's main
-     * instance also ends those of its additional services.
+     * Overrides the status of a registered instance. If the override of the application's main
+     * instance is canceled, the overrides of the application's additional services are canceled
+     * too.
      *
      * @param status case-insensitive {@link InstanceStatus} name, or {@link #CANCEL_OVERRIDE}
      * @throws IllegalArgumentException if the status is unknown or the instance is not registered

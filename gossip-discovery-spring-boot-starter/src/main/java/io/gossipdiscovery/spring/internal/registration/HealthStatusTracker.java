@@ -21,14 +21,15 @@ final class HealthStatusTracker {
     static final int TIMEOUT_SECONDS = 5;
 
     /**
-     * How many seconds after its last successful health check a failing instance stops getting
-     * calls altogether.
+     * The grace period for an instance whose health check fails, in seconds since its last
+     * successful check. During this period, the instance is DRAINING and is called only as a last
+     * resort. Afterwards, it gets no calls.
      */
     static final int GRACE_SECONDS = 10;
 
     /**
-     * The grace period in seconds if health checks hang instead of failing. It allows for five
-     * consecutive timeouts.
+     * How many seconds after its last successful health check an instance is reported as DOWN if
+     * its checks hang instead of failing. This allows for five consecutive timeouts.
      */
     static final int HANGING_GRACE_SECONDS = 5 * TIMEOUT_SECONDS;
 

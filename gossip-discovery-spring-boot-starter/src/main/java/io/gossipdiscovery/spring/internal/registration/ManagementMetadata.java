@@ -16,7 +16,11 @@ final class ManagementMetadata {
     private static final String CONTEXT_PATH = "management.context-path";
     private static final String SCHEME = "management.scheme";
 
-    /** The path of the health endpoint below the context path, if it is not {@code health}. */
+    /**
+     * The metadata key for the path of the health endpoint, relative to the actuator's context
+     * path. It is added only if the application configures that path, whose default is {@code
+     * health}.
+     */
     private static final String HEALTH_PATH = "health.path";
 
     private ManagementMetadata() {}

@@ -44,8 +44,9 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     private boolean isFromSettings;
 
     /**
-     * The original instance of a registration bean that the application has defined itself. Each
-     * start builds on this original, rather than on the result of the previous start.
+     * If the application defines its own registration bean, this is the service instance that the
+     * bean originally contained. Each start of the context begins with this value, so that changes
+     * made by an earlier start, such as filling in the port, do not carry over.
      */
     private @Nullable Instance given;
 
@@ -85,8 +86,9 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     }
 
     /**
-     * Reads the addresses of the running web servers. If the process is now on a different machine
-     * than at its last start, the instance also gets a new id.
+     * Reads the addresses of the running web servers. The instance also gets a new id if the node's
+     * IP address has changed since the previous start, as when the JVM is restored from a
+     * checkpoint on another machine.
      */
     synchronized void serversStarted() {
         ApplicationContext child = management;

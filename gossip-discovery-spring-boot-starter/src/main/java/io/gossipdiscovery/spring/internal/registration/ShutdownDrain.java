@@ -24,9 +24,10 @@ import java.util.concurrent.TimeUnit;
 /**
  * Keeps the web server open at shutdown until callers use other instances.
  *
- * <p>Announces this node's instances as draining and waits until all nodes know that. Then waits
- * one more second for calls on their way, or longer if a replacement is still starting. The setting
- * {@code shutdown.drain} limits the total time.
+ * <p>This bean announces this node's instances as draining, and waits until all nodes have received
+ * that change. It then waits one more second for calls that have already been sent. The setting
+ * {@code shutdown.drain} limits the total time. If another instance of the same service is still
+ * starting, the bean waits for all of that time.
  */
 public final class ShutdownDrain implements SmartLifecycle {
     private static final Duration LAST_CALLS = Duration.ofSeconds(1);

@@ -17,10 +17,11 @@ import org.springframework.util.ClassUtils;
 import java.net.InetAddress;
 
 /**
- * Where a web server listens.
+ * Describes where a web server listens.
  *
- * @param port 0 if it is not known
- * @param address null if it listens on all addresses. Its port has no meaning
+ * @param port the server's port, or 0 if it is not known
+ * @param address the IP address that the server is bound to, or null if it listens on all
+ *     addresses. The port inside this value is unused
  * @param containerPath the context path, if the application is a WAR in a servlet container
  */
 record WebServer(

@@ -38,7 +38,11 @@ final class LinkSettings {
                 .toList();
     }
 
-    /** Disables links to real sites in a test. Port 0 and URLs on loopback are still allowed. */
+    /**
+     * Disables the links to other sites, so that a test does not connect to a deployed cluster. The
+     * links stay enabled if all their URLs point to loopback and the {@code listen} setting is
+     * either unset or asks for a random port (0).
+     */
     static void turnOffRealOnes(ConfigurableEnvironment environment) {
         Binder binder = Binder.get(environment);
         if (!present(environment).isEmpty()

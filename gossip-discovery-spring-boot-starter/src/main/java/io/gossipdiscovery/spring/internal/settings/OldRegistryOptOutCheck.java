@@ -13,13 +13,19 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Detects settings that kept an application out of another registry, such as {@code
+ * Detects settings that keep an application out of another registry, such as {@code
  * eureka.client.enabled=false}. They do not apply to gossip, so the application could get calls
- * unexpectedly. The same settings are also used to finish a migration, so the application must
- * state its intent by setting the matching gossip property.
+ * unexpectedly.
+ *
+ * <p>Such a setting is ambiguous. It may mean that the application should not be discovered at all,
+ * or only that it has moved from the old registry to gossip. The application must therefore state
+ * its intent by setting the matching gossip property.
  */
 public enum OldRegistryOptOutCheck {
-    /** Settings that switch the whole client of a registry off. */
+    /**
+     * Settings that turn another registry's client off entirely, such as {@code
+     * eureka.client.enabled=false}.
+     */
     DISCOVERY(
             "gossip.discovery.enabled",
             "join the cluster",
@@ -30,7 +36,10 @@ public enum OldRegistryOptOutCheck {
             "spring.cloud.zookeeper.enabled",
             "spring.cloud.zookeeper.discovery.enabled"),
 
-    /** Settings with which an application calls others, but gets no calls itself. */
+    /**
+     * Settings that turn off registration with the old registry, so that an application calls other
+     * services but gets no calls itself.
+     */
     REGISTRATION(
             "gossip.discovery.registration.enabled",
             "register and get calls",
@@ -42,7 +51,10 @@ public enum OldRegistryOptOutCheck {
             "spring.cloud.nacos.discovery.instance-enabled",
             "spring.cloud.zookeeper.discovery.register"),
 
-    /** Settings that register an application, but withhold calls until an operator enables it. */
+    /**
+     * Settings with which an application appears in another registry, but gets no calls until an
+     * operator enables it.
+     */
     HOLD(
             "gossip.discovery.registration.initial-status",
             "get calls at once",
@@ -90,8 +102,9 @@ public enum OldRegistryOptOutCheck {
     }
 
     /**
-     * Returns whether another registry's settings start the application out of service. The intent
-     * of that setting is unambiguous, so it also applies to gossip.
+     * Returns whether the application is configured to start out of service in another registry, as
+     * with {@code eureka.instance.initial-status=OUT_OF_SERVICE}. Such an application is clearly
+     * not meant to get calls, so the status also applies to gossip.
      */
     public static boolean isOutOfService(Environment environment) {
         Binder binder = Binder.get(environment);

@@ -69,8 +69,9 @@ final class PropertyNameMatcher {
     }
 
     /**
-     * Returns how many words at the given position resemble {@code gossip.discovery}, or just
-     * {@code gossip} or {@code discovery}. Returns 0 if none do.
+     * Looks for a possibly misspelled {@code gossip.discovery} prefix in the property name,
+     * beginning at the word with index {@code start}. Returns the length of the prefix in words, or
+     * 0 if there is none. {@code gossip} or {@code discovery} alone can also count as the prefix.
      */
     private int prefixLength(int start) {
         int best = 0;
@@ -130,8 +131,9 @@ final class PropertyNameMatcher {
 
     /**
      * Returns whether this unknown property was probably meant to be a security setting. Under
-     * {@code gossip.discovery}, a word related to security can be enough. Elsewhere, a close match
-     * is required, because the property may belong to the application or to another library.
+     * {@code gossip.discovery}, it is usually enough that the name contains a security-related
+     * word. Any other name must closely resemble a real security setting, because the property may
+     * belong to the application or to another library.
      */
     boolean meansSecurity(String value) {
         if (identity().endsWith("verifyname") && value.contains("{service}")) {
@@ -185,9 +187,9 @@ final class PropertyNameMatcher {
     }
 
     /**
-     * Returns a penalty for suggesting a setting that needs a list index if this name has none, or
-     * the reverse. It tells apart similar names such as {@code service-name} and {@code
-     * services[0].name}.
+     * Returns a penalty for suggesting a setting that differs from the user's property name in
+     * whether it takes a list index. The penalty decides between similar settings, such as {@code
+     * service-name} and {@code services[0].name}.
      */
     private int indexCost(KnownSetting setting) {
         boolean needsIndex = setting.path().contains("[");

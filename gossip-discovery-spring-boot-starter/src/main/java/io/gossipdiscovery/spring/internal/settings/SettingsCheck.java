@@ -110,8 +110,9 @@ public final class SettingsCheck implements BeanFactoryInitializer<ListableBeanF
     }
 
     /**
-     * Fails unless the module for verified names is active. It looks for the bean rather than the
-     * jar, because the auto-configuration may be excluded.
+     * Fails if the property is set but the {@code gossip-discovery-verified-names} module, which
+     * checks the names in certificates, is not active. This method looks for the module's bean
+     * rather than its jar, because the auto-configuration may be excluded.
      */
     private void requireVerifiedNames(String property) {
         boolean isSet =

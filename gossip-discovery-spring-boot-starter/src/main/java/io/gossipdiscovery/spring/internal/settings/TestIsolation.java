@@ -23,9 +23,9 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Keeps each test in its own cluster, so that tests do not join other applications. A test that
- * {@linkplain #namesCluster names a cluster itself} keeps all explicit settings, except the ports
- * of a bridge and links to other sites.
+ * Keeps each test in its own cluster, so that tests do not join other applications. A test can opt
+ * out by {@linkplain #namesCluster setting a cluster name}, in which case its explicit settings are
+ * kept. Fixed bridge ports and links to real sites are disabled even then.
  */
 public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     /** Property that Spring Boot sets in the environment of every {@code @SpringBootTest}. */
@@ -47,8 +47,9 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     }
 
     /**
-     * Isolates a context that Spring's test support is starting on this thread without a {@code
-     * SpringApplication}, as {@code @SpringJUnitConfig} and the context runners do.
+     * Keeps the application context from joining other clusters if Spring's test support is
+     * starting it on this thread. This covers tests that use no {@code SpringApplication}, such as
+     * those with {@code @SpringJUnitConfig} or an {@code ApplicationContextRunner}.
      */
     public static void isolateIfInTest(ConfigurableEnvironment environment) {
         if (isInTest()) {

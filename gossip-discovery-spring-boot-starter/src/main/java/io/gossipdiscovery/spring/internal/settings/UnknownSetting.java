@@ -54,7 +54,10 @@ record UnknownSetting(
      */
     private static final Pattern SECRET_IN_NAME = Pattern.compile("(?<=[:= ]).+|[A-Za-z0-9+/]{43}");
 
-    /** Matches the credentials in a URL, which may be the name of a property source. */
+    /**
+     * Matches the {@code user:password} part of a URL. The name of a property source may contain
+     * such a URL.
+     */
     private static final Pattern SECRET_IN_SOURCE = Pattern.compile("(?<=//)[^/]+(?=@)");
 
     /**
@@ -118,8 +121,9 @@ record UnknownSetting(
     /**
      * One entry of a property source.
      *
-     * @param prefix what the source demands before each name, such as {@code SHOP_} after {@code
-     *     SpringApplication.setEnvironmentPrefix("shop")}. Usually empty
+     * @param prefix the prefix with which property names in this source must start, usually empty.
+     *     For example, it is {@code SHOP_} if the application has called {@code
+     *     SpringApplication.setEnvironmentPrefix("shop")}
      */
     private record Property(
             PropertySource<?> source, String prefix, String name, PropertyNameMatcher written) {

@@ -20,7 +20,10 @@ public record Party(
 
     static final String TOKEN_PREFIX = "token-";
 
-    /** Returns a party with all permissions, for a client on a port that requires no token. */
+    /**
+     * Returns the identity of a client on a port that requires no token. Such a client is
+     * identified by its address and has all permissions.
+     */
     public static Party unrestricted(String address) {
         return new Party(address, "", ServicePatterns.ALL, true);
     }

@@ -143,8 +143,9 @@ public final class Tokens {
         if (!parts.matches()) {
             throw wrongLine(line, "must be 'TOKEN read' or 'TOKEN register orders,stock-*'.");
         }
-        // The name is visible to others, who could crack the hash of a short token offline. For
-        // such a token, derive the name from its permissions instead.
+        // A client is identified by a name that is derived from the hash of its token. Others can
+        // see that name and could use it to guess a short token offline. For a short token, hash
+        // its permissions instead.
         String name = Party.TOKEN_PREFIX + hash(isWeak(token) ? rights : token).substring(0, 8);
         ServicePatterns services =
                 parts.group(1) == null

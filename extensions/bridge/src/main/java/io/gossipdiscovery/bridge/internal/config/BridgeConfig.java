@@ -80,19 +80,20 @@ public final class BridgeConfig {
     }
 
     /**
-     * Lets everybody who can reach these ports use them without a token. The bridge logs a warning
-     * for each. Gossip stays encrypted.
+     * Allows access to the given APIs without a token, for anyone who can reach their ports. The
+     * bridge logs a warning for each such API. The encryption of gossip traffic is not affected.
      */
     public BridgeConfig withOpen(Collection<Api> apis) {
         return with(it -> it.open = Set.copyOf(apis));
     }
 
     /**
-     * Asks for a token on each HTTP port that is not {@linkplain #withOpen open}. The bridge reads
-     * the file again when it changes.
+     * Requires an access token on each HTTP port that is not {@linkplain #withOpen open}. The
+     * bridge reloads the token file when it changes.
      *
-     * @param file has a line {@code TOKEN read} or {@code TOKEN register orders,stock-*} for each
-     *     token. A token that may register may also read
+     * @param file a file with one token and its permission per line, such as {@code TOKEN read} or
+     *     {@code TOKEN register orders,stock-*}. The permission to register includes the permission
+     *     to read
      */
     public BridgeConfig withTokenFile(Path file) {
         return with(it -> it.tokenFile = file);

@@ -11,9 +11,10 @@ public final class ListenAddress {
     private ListenAddress() {}
 
     /**
-     * Reads {@code PORT} for loopback, or {@code HOST:PORT}.
+     * Parses a listen address of the form {@code HOST:PORT} or {@code PORT}. If only a port is
+     * given, the host is the loopback address.
      *
-     * @throws BridgeSettingException if the text is neither
+     * @throws BridgeSettingException if the text has neither form
      */
     public static InetSocketAddress parse(String setting, String text, int usualPort) {
         String address = text.strip();

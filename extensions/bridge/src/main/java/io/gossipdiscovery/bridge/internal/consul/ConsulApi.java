@@ -153,8 +153,10 @@ public final class ConsulApi implements RequestHandler {
     }
 
     /**
-     * Returns a future that completes with true when the named snapshot changes, or with false when
-     * the query's wait time has elapsed.
+     * Returns the future on which a blocking query waits. It completes with true when the queried
+     * data changes, or with false when the query's wait time has elapsed.
+     *
+     * @param snapshot the name of the queried data in the {@link SnapshotCache}
      */
     private CompletableFuture<Boolean> change(String snapshot, ConsulQuery query) {
         CompletableFuture<Boolean> change = new CompletableFuture<>();
@@ -209,7 +211,10 @@ public final class ConsulApi implements RequestHandler {
         }
     }
 
-    /** Resolves a request whose path has no name parameter. */
+    /**
+     * Determines how to answer a request to an endpoint with a fixed path, such as {@code
+     * catalog/services}, as opposed to {@code catalog/service/NAME}.
+     */
     private Read read(Request request) {
         ConsulJson json = json();
         String self = context.node().self().address().toString();
@@ -233,7 +238,10 @@ public final class ConsulApi implements RequestHandler {
         };
     }
 
-    /** Resolves a request whose path ends in a name parameter, such as a service. */
+    /**
+     * Determines how to answer a request whose path ends in a name, such as {@code
+     * /v1/health/service/orders}.
+     */
     private Read read(Request request, String name) {
         ConsulJson json = json();
         return switch (route(request)) {

@@ -21,9 +21,10 @@ import java.util.stream.Collectors;
  *
  * @param index the {@code X-Consul-Index} of the client's last response, or 0
  * @param maxWait how long a blocking query may wait for a change
- * @param tags the tags, in lower case, that an instance must all have
- * @param site the site that the {@code dc} parameter selects, or an empty string to list the
- *     instances that receive calls, in whichever site they run
+ * @param tags the required tags, in lower case. An instance must have all of them
+ * @param site the site that the {@code dc} (datacenter) parameter selects, or an empty string if it
+ *     selects none. Without a site, the response lists the instances that callers should currently
+ *     use, which may run in any site
  */
 record ConsulQuery(
         long index, Duration maxWait, Set<String> tags, boolean onlyPassing, String site) {

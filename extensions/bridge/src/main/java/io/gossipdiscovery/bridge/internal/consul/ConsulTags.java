@@ -14,7 +14,10 @@ public final class ConsulTags {
 
     private ConsulTags() {}
 
-    /** Returns the tags in the order of their numbers. */
+    /**
+     * Returns the instance's Consul tags in the order of their metadata keys: {@code tag.0}, {@code
+     * tag.1} and so on.
+     */
     public static List<String> of(Instance instance) {
         return instance.metadata().entrySet().stream()
                 .filter(it -> isTag(it.getKey()))

@@ -31,8 +31,9 @@ import java.util.TreeMap;
  */
 final class SnapshotCache {
     /**
-     * The snapshot name that stands for all services, which no real service can have. With a site
-     * suffix, it stands for all services of that site.
+     * The name of the snapshot that contains all services. It is empty, so that it cannot clash
+     * with a real service name. Appending a site suffix, such as {@code --west}, names the snapshot
+     * of all services in that site.
      */
     static final String ALL = "";
 
@@ -47,8 +48,8 @@ final class SnapshotCache {
     /**
      * The cached instances of one service.
      *
-     * @param lists the names of the snapshots that cover many services and include this one, such
-     *     as {@link #ALL}
+     * @param lists the cache keys of the service lists that include this service, such as {@link
+     *     #ALL} or the key for all services of one site
      */
     private record Service(Route route, IndexedSnapshot snapshot, Set<String> lists) {}
 
@@ -60,8 +61,8 @@ final class SnapshotCache {
     private final Map<String, IndexedSnapshot> lists = new HashMap<>();
 
     /**
-     * The latest Consul index of each removed service and of each list of all services, keyed by
-     * name.
+     * The Consul index at which each removed service disappeared, keyed by snapshot name. For the
+     * snapshots that list all services, this map holds the index of their latest change.
      */
     private final Map<String, Long> ended = new LruMap<>(MAX_ENDED);
 
@@ -76,7 +77,8 @@ final class SnapshotCache {
     }
 
     /**
-     * Updates the cache from a catalog, and returns the names of the snapshots that have changed.
+     * Updates the cache from a catalog. Returns the cache keys of the services, and of the lists of
+     * services, that have changed.
      *
      * @param home the name of the local site
      */

@@ -70,14 +70,20 @@ public final class DnsAnswers {
      * fit are omitted.
      */
     public enum Transport {
-        /** Ordinary UDP. The size avoids IP fragmentation and limits amplification attacks. */
+        /**
+         * Ordinary UDP. The limit on the response size avoids IP fragmentation and mitigates DNS
+         * amplification attacks.
+         */
         UDP(1232),
         /**
          * UDP from an address that has exceeded its rate limit. It gets a truncated response, which
          * makes a real client retry over TCP.
          */
         UDP_RATE_LIMITED(0),
-        /** UDP from the same machine. The size matches HAProxy's usual configuration for Consul. */
+        /**
+         * UDP from the same machine. The maximum response size is the one that HAProxy is usually
+         * configured to accept from Consul's DNS server.
+         */
         UDP_ON_LOOPBACK(8192),
         TCP(65_535);
 
@@ -271,8 +277,9 @@ public final class DnsAnswers {
     }
 
     /**
-     * Maps each resolved address to the number of instances behind it, in random order. The number
-     * exceeds 1 only for the ingress of another site.
+     * Maps each resolved address to the number of instances that it stands for, in random order.
+     * The number exceeds 1 only for another site's ingress proxy, which forwards calls to several
+     * instances.
      */
     private Map<InetSocketAddress, Integer> addresses(List<Instance> instances) {
         long now = System.nanoTime();

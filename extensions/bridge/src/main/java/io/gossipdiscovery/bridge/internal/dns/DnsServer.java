@@ -107,7 +107,8 @@ public final class DnsServer {
      * Opens the UDP and TCP ports and returns their common address. Must not be called on the event
      * loop.
      */
-    @SuppressWarnings("deprecation") // Netty 4.1 lacks the new name of an option
+    // RCVBUF_ALLOCATOR has no replacement in Netty 4.1.
+    @SuppressWarnings("deprecation")
     public InetSocketAddress listen(InetSocketAddress address) {
         for (int attempt = 1; ; attempt++) {
             ChannelFuture udp =
@@ -175,8 +176,8 @@ public final class DnsServer {
      * client has exceeded its rate limit.
      */
     private byte @Nullable [] answer(InetAddress client, ByteBuf query, Transport transport) {
-        // Account for UDP and TCP separately, so that spoofed UDP packets cannot use up their
-        // victim's TCP allowance.
+        // Each client has separate rate limits for UDP and TCP. Otherwise, an attacker could block
+        // a client's TCP queries by sending UDP queries with that client's address.
         Object account = List.of(client, transport == Transport.TCP);
         long startNanos = System.nanoTime();
         if (workNanos.isExceeded(account, startNanos)) {

@@ -9,7 +9,9 @@ import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
-/** Writes one document as JSON or as XML, in the forms of Eureka's server. */
+/**
+ * Writes one JSON or XML document, with the same structure as the responses of a Eureka server.
+ */
 interface DocumentWriter {
     /** Begins an object. For an element of a list, pass the name of the list. */
     void begin(String name) throws IOException, XMLStreamException;
@@ -151,8 +153,8 @@ interface DocumentWriter {
         public void text(String name, String value) throws XMLStreamException {
             char[] chars = value.toCharArray();
             for (int i = 0; i < chars.length; i++) {
-                // Replace characters that XML forbids, because a single one would make the whole
-                // list unreadable.
+                // Replace characters that XML forbids, because a single one would prevent the
+                // client from parsing the entire response.
                 boolean isControl = chars[i] < ' ' && "\t\n\r".indexOf(chars[i]) < 0;
                 chars[i] = isControl || chars[i] > 0xfffd ? 0xfffd : chars[i];
             }

@@ -84,8 +84,8 @@ public final class EurekaApi implements RequestHandler {
      * Starts the timers, catalog watchers and background threads. Closing the returned subscription
      * stops the watchers and threads; the timers stop with the event loop.
      *
-     * @param access used to warn about registrations copied from a Eureka server that no token
-     *     would permit
+     * @param access tells which services the access tokens may register. A warning is logged if a
+     *     service is copied from a Eureka server but no token may register it at this bridge
      */
     public Subscription start(AccessCheck access) {
         List<Subscription> parts = new ArrayList<>();
@@ -346,9 +346,10 @@ public final class EurekaApi implements RequestHandler {
         if (known == null) {
             return notRegistered(key);
         }
-        // The application also runs a gossip node, and announces its status there. Accept a change
-        // only from its own Eureka client, because the application then updates its gossip status
-        // too. Only that client sends lastDirtyTimestamp.
+        // If the instance also runs a gossip node, it announces its status through gossip. In that
+        // case, only the instance's own Eureka client may change the status here, because the
+        // instance then updates its gossip status too. That client is recognized by the
+        // lastDirtyTimestamp parameter, which other callers do not send.
         if (registry.findMember(key) != null && request.parameter("lastDirtyTimestamp") == null) {
             throw belongsToMember();
         }

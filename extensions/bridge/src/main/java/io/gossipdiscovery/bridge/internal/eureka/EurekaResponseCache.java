@@ -113,8 +113,9 @@ final class EurekaResponseCache {
     Response delta(EurekaResponseWriter format) {
         refresh();
         List<RecentChanges.Change> recent = changes.list(System.nanoTime());
-        // Cache the response by the number of changes. Until the catalog changes, entries can only
-        // expire from the list, so two lists of the same size have the same contents.
+        // The number of recent changes is sufficient as a cache key. The cache is cleared for each
+        // new catalog, and until then changes can only expire. The same number therefore means the
+        // same changes.
         return keptAnswer(
                 new Key("delta", String.valueOf(recent.size()), format),
                 () -> delta(recent, format));
@@ -180,8 +181,9 @@ final class EurekaResponseCache {
     }
 
     /**
-     * Brings the cache up to date with the latest catalog. Call it regularly, because a client that
-     * switches over from another bridge may ask for the delta at any time.
+     * Brings the cache up to date with the latest catalog, and records which instances have
+     * changed. Call it regularly even if there are no requests. A client may switch over from
+     * another bridge at any time and ask for the recent changes (Eureka's delta).
      */
     void refresh() {
         long start = System.nanoTime();

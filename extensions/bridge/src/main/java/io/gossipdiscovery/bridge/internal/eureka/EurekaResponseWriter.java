@@ -209,7 +209,8 @@ public record EurekaResponseWriter(boolean isJson, boolean isGzipped) {
                         .forEach(key -> texts.put(key, object.get(key).getAsString()));
             }
         } catch (JsonParseException e) {
-            // Ignore malformed JSON, which another member may have written.
+            // Ignore malformed JSON. It comes from the instance's metadata, which any member of the
+            // cluster may have published.
         }
         return texts;
     }

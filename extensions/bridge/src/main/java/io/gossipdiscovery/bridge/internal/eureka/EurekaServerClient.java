@@ -163,8 +163,8 @@ record EurekaServerClient(URI uri) {
     }
 
     /**
-     * Fails if the list or one of its instances is too long, for example because it is a
-     * compression bomb.
+     * A stream for reading a Eureka server's list of instances. It throws if the whole response or
+     * a single instance in it is too large, for example because the response is a compression bomb.
      */
     private static final class LimitedInput extends FilterInputStream {
         private long position;

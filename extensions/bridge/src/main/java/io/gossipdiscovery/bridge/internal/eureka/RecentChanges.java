@@ -26,8 +26,8 @@ final class RecentChanges {
     record Listed(String service, CatalogEntry entry, InstanceStatus status) {
 
         /**
-         * Returns the identity of this entry. It includes the address, because some clients
-         * identify instances by it.
+         * Returns the key under which changes to this entry are tracked. The key includes the host
+         * and port, because some Eureka clients identify instances by their address.
          */
         private List<Object> key() {
             Instance it = entry.instance();
@@ -47,13 +47,17 @@ final class RecentChanges {
     private final Map<Object, Change> deleted = new LinkedHashMap<>();
 
     /**
-     * Limits the number of deleted instances that are remembered. At the limit, the client or site
-     * link with the most deletions loses its oldest entry.
+     * Limits the number of deleted instances that are remembered. They are counted for each client
+     * or site link that they came from. At the limit, the oldest deletion in the largest of these
+     * groups is forgotten.
      */
     private final FairLimit<Object> deletions =
             new FairLimit<>(InstanceQuota.TOTAL, deleted::remove);
 
-    /** Compares the current list with the previous one and records the changes. */
+    /**
+     * Records which instances were added, modified or deleted since the previous call, given all
+     * current instances.
+     */
     void update(List<Listed> all, long nowNanos) {
         Map<Object, Change> earlier = present;
         present = new LinkedHashMap<>();

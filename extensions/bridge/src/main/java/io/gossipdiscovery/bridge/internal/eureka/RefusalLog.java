@@ -18,7 +18,10 @@ final class RefusalLog {
 
     private static final Logger log = BackgroundLog.getLogger(RefusalLog.class);
 
-    /** The number of remembered refusals. At the limit, the oldest one may be logged again. */
+    /**
+     * Maximum number of refused registrations that are remembered, so that each is logged only
+     * once. At the limit, the oldest one is forgotten, and may be logged again if it recurs.
+     */
     private static final int MAX_REMEMBERED = 4096;
 
     private final Map<String, Boolean> logged = new LruMap<>(MAX_REMEMBERED);

@@ -35,8 +35,8 @@ public final class RegistrationReader {
                             EurekaField.ASG, "asgName"));
 
     /**
-     * The maximum number of metadata entries that are copied to the instance. Further entries are
-     * visible only to Eureka clients.
+     * The maximum number of metadata entries that are copied from a Eureka registration to the
+     * instance in the gossip catalog. Further entries are visible only to Eureka clients.
      */
     private static final int MAX_SHARED_ENTRIES = 250;
 

@@ -92,11 +92,12 @@ final class ExportReadiness {
 
     /**
      * Returns whether this node seems to be separated from the applications of its cluster, for
-     * example by a wrong key or a firewall. That is assumed if it sees no instance of any exported
-     * service, and either a seed is missing or all live members are link nodes.
+     * example by a wrong key or a firewall. That is assumed if two conditions hold. First, the node
+     * sees no instance of any exported service. Second, one of its seeds is not a member, or all
+     * live members are link nodes (nodes that connect to other sites).
      *
-     * <p>A link node looks like an application for a moment after it joins, so this check is
-     * repeated while {@link #isNew} is true.
+     * <p>A link node that has just joined is mistaken for an application until its links are known.
+     * This check is therefore repeated while {@link #isNew} is true.
      */
     private boolean isOnIsland() {
         return !node.self().address().isLoopback()
@@ -108,8 +109,9 @@ final class ExportReadiness {
     }
 
     /**
-     * Returns whether this node runs on loopback and has local instances, so that it can form a
-     * site on its own. Having no peers is then no sign of a network fault.
+     * Returns whether this node may be the only node of its site by design. That is assumed if it
+     * has a loopback address and itself announces an instance of this site. For such a node, having
+     * no peers does not indicate a network fault.
      */
     private boolean isSiteOfOneNode() {
         return node.self().address().isLoopback()
@@ -121,8 +123,8 @@ final class ExportReadiness {
 
     /**
      * Returns whether most instances of the exported services are on members that do not reply to
-     * this node. If the cluster is partitioned, a link node on the other side may then have a more
-     * complete list.
+     * this node. That suggests that this node is on the smaller side of a network partition. A node
+     * on the larger side may be able to export a more complete list.
      */
     boolean isInMinority(ExportedServices.Export export) {
         if (node.members() != counted) {
@@ -149,8 +151,9 @@ final class ExportReadiness {
     }
 
     /**
-     * Returns whether this node joined so recently that members may still be missing, for example
-     * because it or its seed was down.
+     * Returns whether this node joined so recently that its member list may still be incomplete.
+     * For example, after this node or its seed has restarted, the other members need a few seconds
+     * to reconnect.
      */
     boolean isNew(long nowNanos) {
         return nowNanos - learnedNanos < ReadinessTracker.REUNION_NANOS;

@@ -29,7 +29,10 @@ import java.util.stream.Stream;
  * change, however many sites ask for it. Not thread-safe.
  */
 final class ExportedServices {
-    /** Maximum number of cached exports. At the limit, the least recently used one is dropped. */
+    /**
+     * Maximum number of {@link Export} objects that are cached for answering the polls of other
+     * sites. At the limit, the least recently used one is dropped.
+     */
     private static final int MAX_CACHED = 128;
 
     private final Router router = Router.create().withoutFailover();
@@ -44,7 +47,9 @@ final class ExportedServices {
      * io.gossipdiscovery.bridge.internal.link.PollResponse}.
      *
      * @param services the services that the other site has requested and is allowed to import
-     * @param callable the number of instances of these services, not counting last resorts
+     * @param callable the number of instances of these services that can be called normally.
+     *     Instances that are called only as a last resort, such as suspect or draining ones, are
+     *     not counted
      */
     record Export(
             InstanceGroups groups,
@@ -92,8 +97,9 @@ final class ExportedServices {
     }
 
     /**
-     * Returns whether a service name has a site suffix. The catalog is consulted, because another
-     * link node may know sites that this one is not configured for.
+     * Returns whether a service name ends in the name of a known site, as in {@code orders--west}.
+     * The sites are taken from the catalog, because other nodes may have links to sites that are
+     * not in this node's configuration.
      */
     private static boolean hasSite(String service, Catalog catalog) {
         return ServiceName.parse(service)

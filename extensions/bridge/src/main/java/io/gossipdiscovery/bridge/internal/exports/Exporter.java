@@ -57,16 +57,17 @@ public final class Exporter implements RequestHandler {
     }
 
     /**
-     * The state kept for one polling link node of another site. It is not replicated, because the
-     * other link nodes of this site can answer polls without it.
+     * The state that this exporter keeps for one remote node that polls it. The state is not shared
+     * with this site's other exporting nodes, because they can answer polls without it.
      */
     private static final class Session {
         long number = Long.MIN_VALUE;
 
         /**
-         * The {@link ExportReadiness#period} in which the polling node was found to have either no
-         * instances or the same instances as this node. Shortly after joining, this node refuses
-         * polls until that is so, because its own list may be incomplete.
+         * Shortly after this node becomes ready to export, its instance list may be incomplete. It
+         * then answers a polling node only if that node has imported either nothing or exactly the
+         * same list. Once the polling node passes this check, this field stores the current {@link
+         * ExportReadiness#period}. The check is skipped for as long as that value stays the same.
          */
         OptionalLong agreedIn = OptionalLong.empty();
     }
@@ -98,8 +99,9 @@ public final class Exporter implements RequestHandler {
     }
 
     /**
-     * Updates the export readiness even while no site is polling, and publishes a changed site
-     * weight.
+     * Rechecks whether this node knows enough of its cluster to answer polls, even while no site is
+     * polling. Also publishes any change to this site's weight, which scales the failover traffic
+     * that other sites send here.
      */
     public void tick(long nowNanos) {
         readiness.isReady(nowNanos);
@@ -172,8 +174,9 @@ public final class Exporter implements RequestHandler {
                                 context.scheduler().nanoTime(),
                                 new CompletableFuture<>());
                     } catch (PollFailure.Found e) {
-                        // The poll may still belong to another link, so try the remaining links.
-                        // While key files are being changed, two links can have the same key.
+                        // Try the remaining links before rejecting the poll. It may be meant for
+                        // one of them, because two links can have the same key while key files are
+                        // being changed.
                         failure = e.failure();
                     }
                 }
@@ -188,8 +191,9 @@ public final class Exporter implements RequestHandler {
     }
 
     /**
-     * Rejects a poll if it is a replay, or if the response could make the importer remove instances
-     * that are still running.
+     * Rejects a poll if it is a replay, or if this node's list of instances may be incomplete, for
+     * example just after it has joined. An incomplete response would make the importing site remove
+     * instances that are still running.
      */
     private void admit(Open open) {
         Map<Long, Session> sessions = open.peer.sessions;

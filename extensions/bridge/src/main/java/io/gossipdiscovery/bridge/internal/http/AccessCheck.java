@@ -14,7 +14,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
-/** Decides whether a port accepts a request. */
+/**
+ * Decides whether an HTTP request is allowed on one of the bridge's ports, for example by checking
+ * its access token.
+ */
 public final class AccessCheck {
     /** The check for a port that anyone may use without a token. */
     public static final AccessCheck OPEN = new AccessCheck(null, false);
@@ -29,21 +32,25 @@ public final class AccessCheck {
     public static final AccessCheck KEY_IN_BODY = new AccessCheck(null, false);
 
     /**
-     * How long a request is delayed if its IP address has sent too many wrong tokens. Because
-     * unauthenticated connections are limited too, an attacker can try only about 340 tokens per
-     * second. There is no delay if the address has used the same token successfully before.
+     * How long a request is delayed if its IP address has sent too many wrong tokens. Together with
+     * the limit on unauthenticated connections, this restricts an attacker to about 340 guesses per
+     * second. A request is exempt if it carries a valid token that its address has used before.
      */
     static final Duration GUESS_DELAY = Duration.ofSeconds(3);
 
     private final @Nullable Tokens tokens;
     private final boolean checksHost;
 
-    /** An address may send 20 wrong tokens at once, and then one a second, without a delay. */
+    /**
+     * Limits the wrong tokens from each client address to a burst of 20, and then one per second.
+     * Beyond that limit, requests are delayed by {@link #GUESS_DELAY}.
+     */
     private final RateLimit guesses = new RateLimit(1, 20);
 
     /**
-     * Remembers which addresses have recently authenticated with which weak token, so that their
-     * requests are not delayed.
+     * The pairs of IP address and token that have recently authenticated, and are therefore exempt
+     * from {@link #GUESS_DELAY}. Only tokens that are short enough to be guessed are recorded,
+     * because a valid long token is never delayed.
      */
     private final Map<List<String>, Boolean> knownClients = new LruMap<>(4096);
 
@@ -57,8 +64,9 @@ public final class AccessCheck {
     }
 
     /**
-     * Authenticates a request and returns the sender's identity, or {@link Party#STRANGER} for a
-     * health check or a request to the link port. Must be called on the event loop.
+     * Authenticates a request and returns the sender's identity. Returns {@link Party#STRANGER} for
+     * a health check. It does the same on the port that other sites poll, where the encrypted
+     * request body authenticates the sender. Must be called on the event loop.
      *
      * @throws HttpStatusException if the client is not allowed to use the port
      */

@@ -65,9 +65,9 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     private static final int HEAP_PER_LINE = 150;
 
     /**
-     * The upper bound in bytes for the estimated buffer memory of an idle connection. Even an idle
-     * connection has a buffer, because Netty's HTTP decoder keeps room for the longest line that it
-     * has read.
+     * The maximum number of buffer bytes that are counted towards the memory use of an idle
+     * connection. Even an idle connection has a buffer, because Netty's HTTP decoder keeps room for
+     * the longest line that it has read.
      */
     private static final int MAX_KEPT_BYTES = 16 * 1024;
 
@@ -259,7 +259,9 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
         try {
             read(part);
         } catch (HttpStatusException refusal) {
-            state = State.CLOSING; // Close, because the rest of the request may still arrive.
+            // Do not reuse the connection, because the rest of the rejected request may still
+            // arrive.
+            state = State.CLOSING;
 
             if (request != null) {
                 handler.refused(request, refusal);
@@ -425,7 +427,10 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
         }
     }
 
-    /** Closes the connection because of a limit. */
+    /**
+     * Closes the connection immediately. Called when it times out, or when the server has too many
+     * connections or unsent bytes.
+     */
     void drop() {
         state = State.CLOSING;
         counters.add(Count.HTTP_DROPPED);

@@ -34,9 +34,12 @@ final class ImportQuota {
     }
 
     /**
-     * Chooses which instances of a site to import, and reserves quota for them. A service that is
-     * too large for the site's maximum quota is omitted entirely. A service that would fit if other
-     * sites and clients used less keeps as many instances as it had before.
+     * Chooses which instances of a site to import, and reserves quota for them.
+     *
+     * <p>A service that would not fit even into the site's maximum quota is omitted entirely. The
+     * actual quota can be smaller, because other sites and Eureka clients share the node's
+     * capacity. If a service does not fit for that reason alone, it keeps its previous number of
+     * instances.
      *
      * @param services the instances by service name, the most important service first
      * @param before the keys of the instances that were chosen last time

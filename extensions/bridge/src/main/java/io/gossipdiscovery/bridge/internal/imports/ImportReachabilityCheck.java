@@ -78,7 +78,10 @@ final class ImportReachabilityCheck {
         isProbing = true;
     }
 
-    /** Returns the services of which the latest probes have all failed. */
+    /**
+     * Returns the imported services to which this node has failed to connect several times in a
+     * row.
+     */
     List<String> unreachable() {
         return services.entrySet().stream()
                 .filter(it -> it.getValue().failures >= TcpProbe.MAX_SILENT)

@@ -28,8 +28,9 @@ import java.util.function.Predicate;
  */
 final class ImportRepair {
     /**
-     * How long the catalog must disagree with the remote site about an instance before it is
-     * corrected. Another link node may simply have learned of a change a moment earlier.
+     * How long an imported instance must differ between the catalog and the remote site's list
+     * before this node corrects the catalog. A brief difference is normal, because another local
+     * node that polls the same site may have learned of a change first.
      */
     static final Duration DELAY = Duration.ofMillis(500);
 
@@ -48,9 +49,10 @@ final class ImportRepair {
     }
 
     /**
-     * Returns the keys of the instances about which the catalog has disagreed with the remote site
-     * for at least {@link #DELAY}. The caller should announce an instance again if it is in {@code
-     * imports}, and withdraw it otherwise.
+     * Compares the local catalog with {@code imports}, the instances received from the remote site.
+     * Returns the keys of the instances that have differed for at least {@link #DELAY}. To repair
+     * the catalog, the caller should announce those that are in {@code imports} again, and withdraw
+     * the others.
      */
     List<Instance.Key> due(Map<Instance.Key, Instance> imports, View view, long nowNanos) {
         Map<Instance.Key, Long> earlier = wrongSinceNanos;
@@ -64,8 +66,9 @@ final class ImportRepair {
     }
 
     /**
-     * Records that this node has just announced or withdrawn an imported instance. The catalog then
-     * gets another {@link #DELAY} to catch up before the instance is considered wrong.
+     * Records that this node has just announced or withdrawn an imported instance. The change takes
+     * time to appear in the catalog, so {@link #due} does not report the instance for repair until
+     * another {@link #DELAY} has passed.
      */
     void changed(Instance.Key key) {
         wrongSinceNanos.remove(key);

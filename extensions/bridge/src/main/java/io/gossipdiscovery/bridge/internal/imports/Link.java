@@ -194,9 +194,10 @@ public final class Link {
     }
 
     /**
-     * Returns the position in the failover order to announce for the remote site. A disconnected
-     * site is moved to the end. That matters if all local link nodes stop later: every site then
-     * looks disconnected, but callers still prefer a site that was working.
+     * Returns the remote site's position in the failover order, which this node announces to the
+     * cluster. A disconnected site is moved to the end. This matters if all local nodes that run
+     * links stop later, which makes every site look disconnected. Callers then rely on the last
+     * announced order, and so prefer a site that was working.
      */
     private int order(State next) {
         if (state == null) {
@@ -225,8 +226,9 @@ public final class Link {
     }
 
     /**
-     * Runs a step and catches its failure, so that the timers keep running. A link that cannot
-     * apply responses becomes disconnected.
+     * Runs an action and catches its exceptions, so that the link's timers keep running. If
+     * processing the other site's responses keeps throwing, the link eventually counts as
+     * disconnected.
      */
     private void guarded(Runnable step) {
         try {

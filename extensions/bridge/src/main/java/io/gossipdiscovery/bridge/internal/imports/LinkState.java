@@ -14,15 +14,15 @@ import java.util.Map;
  */
 final class LinkState {
     /**
-     * The time without a response after which a site counts as disconnected. It leaves gossip
-     * enough time to inform all nodes within 3 s in total.
+     * The time without a response after which a site counts as disconnected. All nodes should learn
+     * of an outage within 3 s, and this value leaves 300 ms for gossip to inform them.
      */
     static final Duration DISCONNECTED_AFTER = Duration.ofMillis(2700);
 
     /**
-     * The most that one call of {@link #tick} adds to the measured time without a response. A
-     * longer gap between calls means that this process was paused, which must not make the remote
-     * site look disconnected.
+     * The maximum time between two calls of {@link #tick} that counts as waiting for a response. A
+     * longer gap means that this process was paused, which must not make the remote site look
+     * disconnected.
      */
     private static final long MAX_TICK_NANOS = Duration.ofMillis(500).toNanos();
 

@@ -63,16 +63,20 @@ final class LocalAddresses {
                     .filter(it -> !it.isWithdrawn())
                     .map(HeldInstance::instance)
                     .filter(it -> it.site().isEmpty())
-                    // Skip instances that Eureka clients have registered with a token. A remote
-                    // instance is rejected if its address is in this set, so such a client could
-                    // block it by registering the same address.
+                    // Skip instances that Eureka clients have registered with an access token. An
+                    // instance of another site is not imported if its address is also used locally.
+                    // Such a client could otherwise prevent an import by registering the remote
+                    // instance's address.
                     .filter(it -> !Party.isToken(InstanceQuota.partyOf(it)))
                     .forEach(it -> addresses.addAll(of(it)));
         }
         return addresses;
     }
 
-    /** Returns each host and port at which an instance gets connections. */
+    /**
+     * Returns the main, gRPC and management addresses of an instance, each in the form {@code "host
+     * port"}.
+     */
     static List<String> of(Instance instance) {
         Map<String, String> metadata = instance.metadata();
         String host = normal(instance.host());

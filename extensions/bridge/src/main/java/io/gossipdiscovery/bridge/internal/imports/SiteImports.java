@@ -41,8 +41,9 @@ final class SiteImports {
     private final ImportReachabilityCheck reachability;
 
     /**
-     * The remote site's instances that this node should announce, by key. Another link node may
-     * have replaced some of them in the catalog.
+     * The remote site's instances that this node should announce, by key. The catalog may differ
+     * from this map, because another node with a link to that site may have announced different
+     * versions of the same instances.
      */
     private Map<Instance.Key, Instance> imports = new LinkedHashMap<>();
 
@@ -173,8 +174,9 @@ final class SiteImports {
     }
 
     /**
-     * Announces an imported instance, or skips it if Eureka clients have used up the node's
-     * capacity in the meantime. The quota is recalculated with the next response.
+     * Announces an imported instance, or skips it if the node has no room for it. Eureka
+     * registrations count towards the same limit, and may have used it up since the import quota
+     * was calculated. The quota is recalculated with the other site's next response.
      */
     private void holdOrLeaveOut(Instance instance) {
         if (!hold(instance)) {
@@ -230,8 +232,8 @@ final class SiteImports {
     }
 
     /**
-     * Returns the services that another link node imports with different settings. The catalog uses
-     * that node's version of them.
+     * Returns the services that another node imports from the same site with different settings,
+     * and for which the catalog uses that node's settings instead of this node's.
      */
     private List<String> withOtherSettings() {
         return wanted.stream()

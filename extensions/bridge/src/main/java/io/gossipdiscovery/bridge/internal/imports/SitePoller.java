@@ -25,18 +25,19 @@ import java.util.concurrent.TimeUnit;
 /**
  * Long-polls one remote site for its instances. Used on the event loop.
  *
- * <p>If a poll fails or is late, another poll goes to the next address on a new connection. The
- * late poll stays open, and the first valid response cancels all others. Neither a dead connection
- * nor TCP's connect backoff can therefore delay the link.
+ * <p>If a poll fails or its response is overdue, another poll goes to the site's next address on a
+ * new connection. The overdue poll stays open, and the first valid response cancels all other
+ * polls. This way, the link does not have to wait for a dead connection to time out, or for TCP to
+ * retry a connection attempt.
  *
- * <p>A remote link node may report that it cannot reach most of its site's instances. Its response
- * is used only if no other link node gives a better one soon, and polling moves on to the next
- * address.
+ * <p>The remote node may report that it cannot reach most of its own site's instances. Polling then
+ * moves on to the next address. The response is used only if no other node of that site gives a
+ * better one soon.
  */
 final class SitePoller {
     /**
-     * How long a response may be overdue before another poll is started. A long poll is due after
-     * the server's wait time plus two round trips.
+     * How long to wait for a response before starting another poll. For a long poll, the wait is
+     * extended by the time that the server may hold the request, plus two round trips.
      */
     private static final long LATE_MILLIS = 250;
 
@@ -102,9 +103,9 @@ final class SitePoller {
     private long roundTripMillis;
 
     /**
-     * Since when the remote link nodes have been reporting that they cannot reach most of their
-     * site's instances ({@link PollResponse#isInMinority}). Null if the last response did not
-     * report that.
+     * The time at which the remote link nodes began to report that they cannot reach most of their
+     * site's instances ({@link PollResponse#isInMinority}). Null if the latest response contained
+     * no such report.
      */
     private @Nullable Long minoritySinceMillis;
 
@@ -318,9 +319,11 @@ final class SitePoller {
 
         /**
          * Applies the changes in a response to the known instances, and checks the result against
-         * the response's overall hash. A mismatch can occur if a changed group has kept its short
-         * hash by chance, and was therefore not sent. The poll then fails, and the next response
-         * contains all groups.
+         * the response's hash of all instances.
+         *
+         * <p>The remote site divides its instances into groups, and sends only the groups whose
+         * short hash has changed. If a group changes but keeps its hash by chance, it is not sent,
+         * and the check fails. The poll then fails, and the next response contains all groups.
          */
         private void take(PollResponse answer) throws PollFailure.Found {
             try {

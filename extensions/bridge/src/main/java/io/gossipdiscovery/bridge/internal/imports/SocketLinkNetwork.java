@@ -29,8 +29,8 @@ import javax.net.ssl.SSLException;
 /** Does the I/O of a link node with sockets and the JDK's resolver. */
 public final class SocketLinkNetwork implements LinkNetwork, AutoCloseable {
     /**
-     * The maximum number of concurrent DNS lookups, and of concurrent probes. Each URL or link runs
-     * at most one.
+     * The size of each of the two thread pools, one for DNS lookups and one for probes. At most one
+     * lookup per URL and one probe per link run at a time.
      */
     private static final int THREADS = 4;
 

@@ -22,8 +22,8 @@ public final class Ingress {
             Pattern.compile("(https?)://(?:\\[([^]]+)]|([^:/]+))(?::([1-9]\\d{0,4}))?/?");
 
     /**
-     * The largest instance count that is exported exactly. Higher counts are rounded down to a
-     * power of two.
+     * Other sites are told how many instances of a service are behind the ingress. Up to this
+     * limit, they get the exact number. Larger numbers are rounded down to a power of two.
      */
     private static final int MAX_EXACT = 16;
 
@@ -33,7 +33,13 @@ public final class Ingress {
     private final String host;
     private final int port;
 
-    /** Reads the setting {@code address}, or throws a {@link BridgeSettingException}. */
+    /**
+     * Parses the URL pattern of the ingress.
+     *
+     * @param pattern the value of the {@code address} setting, such as {@code
+     *     https://{service}.east.example.com}
+     * @throws BridgeSettingException if the pattern is invalid
+     */
     public Ingress(String pattern) {
         Matcher parts = ADDRESS.matcher(pattern);
         if (!parts.matches()) {
@@ -44,7 +50,10 @@ public final class Ingress {
         port = parts.group(4) != null ? Integer.parseInt(parts.group(4)) : isSecure ? 443 : 80;
     }
 
-    /** Throws a {@link BridgeSettingException} unless a service gets a valid address. */
+    /**
+     * Checks that the ingress URL has a valid host and port once the given service name is filled
+     * into its placeholder. Throws a {@link BridgeSettingException} otherwise.
+     */
     public void check(String service) {
         try {
             bare(service);
@@ -65,8 +74,9 @@ public final class Ingress {
     }
 
     /**
-     * Builds one instance at the address of the ingress, which is exported in place of the given
-     * instances. It has only the version and the metadata that all of them have in common.
+     * Builds one instance with the address of this site's ingress proxy. Other sites receive this
+     * instance instead of the given ones, so that their calls go through the proxy. It has only the
+     * version and the metadata that all the given instances have in common.
      *
      * @param site the name of this site
      */
@@ -101,8 +111,8 @@ public final class Ingress {
     }
 
     /**
-     * Rounds a large instance count down so that it rarely changes, because every change is
-     * gossiped in all importing sites.
+     * Rounds a large instance count down to a power of two, so that it rarely changes. The count is
+     * sent to other sites, and each of them has to gossip every change to all its nodes.
      */
     private static int rounded(int instances) {
         return instances <= MAX_EXACT ? instances : Integer.highestOneBit(instances);

@@ -23,12 +23,15 @@ import java.util.zip.CRC32;
 public final class InstanceGroups {
     public static final int COUNT = 64;
 
-    /** Maximum size of all groups. The exporter leaves out the services that do not fit. */
+    /**
+     * Maximum total size, in bytes, of the encoded instances that one site exports to another.
+     * Services that do not fit are not exported.
+     */
     public static final int MAX_BYTES = 512 * 1024;
 
     /**
-     * Maximum number of instances in all groups. The exporter leaves out the services that do not
-     * fit.
+     * Maximum total number of instances that one site exports to another. Services that do not fit
+     * within this limit are not exported.
      */
     public static final int MAX_INSTANCES = 2048;
 
@@ -82,8 +85,9 @@ public final class InstanceGroups {
     }
 
     /**
-     * Distributes encoded instances among the groups. The order of the list affects the hashes, so
-     * all link nodes of a site must use the same order.
+     * Puts each encoded instance into the group that its entry names. The hash of a group depends
+     * on the order of its instances, so all link nodes of a site must pass the entries in the same
+     * order.
      */
     public static InstanceGroups of(List<Entry> entries) {
         List<MessageFields> groups = Stream.generate(MessageFields::new).limit(COUNT).toList();
@@ -108,8 +112,9 @@ public final class InstanceGroups {
     }
 
     /**
-     * Returns the groups whose hashes differ from those in a poll, keyed by group index. If only
-     * the overall hash differs, all groups are returned.
+     * Returns the groups of instances that the polling site needs, keyed by group index. These are
+     * the groups whose hashes differ from those in its request. If all group hashes match but the
+     * overall hash does not, the change cannot be located, so all groups are returned.
      */
     public Map<Integer, InstanceGroup> missingIn(PollRequest poll) {
         Map<Integer, InstanceGroup> missing = new TreeMap<>();

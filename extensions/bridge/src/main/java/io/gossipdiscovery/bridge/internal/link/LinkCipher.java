@@ -54,7 +54,10 @@ public final class LinkCipher {
                         .toList();
     }
 
-    /** Returns the cipher for polls. The first secret encrypts, and all are accepted. */
+    /**
+     * Returns the cipher for the requests with which the site {@code from} polls the site {@code
+     * to} for its instances. It encrypts with the first secret, and can decrypt with any of them.
+     */
     public static LinkCipher forPolls(List<byte[]> secrets, String from, String to) {
         return new LinkCipher(secrets, "poll from " + from + " to " + to);
     }

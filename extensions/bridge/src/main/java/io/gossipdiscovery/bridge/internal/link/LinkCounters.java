@@ -21,15 +21,17 @@ public final class LinkCounters {
          * malformed.
          */
         ANSWERS_INVALID,
-        /** Polls of other sites that got an answer. */
+        /**
+         * Incoming polls from other sites that this node has answered.
+         */
         REQUESTS_ANSWERED,
         /** Incoming requests that could not be authenticated as coming from a linked site. */
         REQUESTS_DENIED,
         /** Incoming polls that were rejected as replays. */
         REQUESTS_REPLAYED,
         /**
-         * Imported instances that this node announced again or withdrew, because the catalog
-         * disagreed with the remote site.
+         * Instances of another site that this node announced again or withdrew, because the local
+         * catalog differed from what that site had reported.
          */
         IMPORTS_REPAIRED
     }

@@ -54,7 +54,9 @@ public interface LinkNetwork {
          */
         boolean checkTimeout(long nowNanos);
 
-        /** Closes the connection without notifying the listener of a pending request. */
+        /**
+         * Closes the connection. If a request is pending, its listener is not notified.
+         */
         void close();
     }
 

@@ -32,7 +32,10 @@ public record PollRequest(
      */
     public static final int MAX_SERVICES = 400;
 
-    /** How long a long poll waits for a change before it gets a response without changes. */
+    /**
+     * How long the exporting site holds a poll open while it waits for a change. After this time,
+     * it responds that nothing has changed.
+     */
     public static final Duration WAIT = Duration.ofSeconds(1);
 
     public byte[] write() {

@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The response to a {@link PollRequest}, whose session and sequence number it repeats.
+ * The response to a {@link PollRequest}, whose session and sequence number it repeats. The exported
+ * instances are divided into {@linkplain InstanceGroups groups}, and only the groups that have
+ * changed are sent.
  *
  * @param waitedMillis how long the responding node waited for a change
  * @param isNew whether the responding node has just joined its cluster, and may not know all
@@ -15,7 +17,8 @@ import java.util.TreeMap;
  *     node cannot reach
  * @param notExported the requested services that are not exported to the polling site
  * @param tooLarge the requested services that do not fit into a response
- * @param hash the hash of all groups, with which the receiver verifies its merged result
+ * @param hash the hash of all groups, with which the receiver verifies its copy after applying the
+ *     changes
  * @param groups the changed groups, keyed by group index
  */
 public record PollResponse(

@@ -13,14 +13,16 @@ public final class SharedMetadata {
             Pattern.compile(
                     String.join(
                             "|",
-                            // This library's own metadata, such as the minimum number of instances
-                            // and the id that matches instances during a migration.
+                            // This library's own entries, such as the minimum number of instances,
+                            // or the id that identifies the same instance in gossip and in another
+                            // registry.
                             "gossip[._-](?!probe$).*",
                             // Addresses and credentials that monitoring systems use.
                             "(management|prometheus|health|jmx)[._-].*",
                             "service-url|user|password|user[._-](name|password)",
-                            // Eureka's fields. Their VIP addresses (service aliases) could attract
-                            // calls that are meant for other services.
+                            // The fields of a Eureka registration. They include service aliases
+                            // (VIP addresses), which could attract calls that are meant for other
+                            // services.
                             "_eureka|@class",
                             // Consul and Traefik tags, which could make a proxy create routes for
                             // any host name.

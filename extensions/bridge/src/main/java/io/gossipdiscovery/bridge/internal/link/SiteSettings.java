@@ -19,14 +19,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The settings of a link node, which come from command line options or Spring properties. Create
- * them with {@link #parse}.
+ * The settings of a node that links its site (cluster) to other sites. They come from command line
+ * options or Spring properties. Create them with {@link #parse}.
  *
  * @param name the name of this site
  * @param listen the address at which other sites poll this node. It is required for exporting
  *     services
- * @param address the URL pattern of an {@link Ingress} that is exported in place of the instances
- * @param weightFile the file that contains the {@link SiteWeight}
+ * @param address the URL pattern of this site's {@link Ingress} proxy. If it is set, other sites
+ *     call the proxy instead of the individual instances
+ * @param weightFile the file with the {@link SiteWeight}, which scales the failover traffic that
+ *     this site receives
  * @param tls the files for mutual TLS, which then applies to all links
  * @param links the links to other sites, in failover order
  */
@@ -50,18 +52,20 @@ public record SiteSettings(
             List.of("site", "url", "key-file", "export", "import", "failover");
 
     /**
-     * The maximum length of each of a link's two service lists, {@code import} and {@code
-     * failover}. A poll carries both lists, so each gets half of its capacity.
+     * The maximum number of services in a link's {@code import} list, and likewise in its {@code
+     * failover} list. Both lists are sent to the other site in one {@link PollRequest}, so each may
+     * use half of that request's limit.
      */
     private static final int MAX_SERVICES = PollRequest.MAX_SERVICES / 2;
 
     /**
-     * The settings of the link to one other site. The names of services are in lower case.
+     * The settings of the link to one other site. Service names are in lower case.
      *
-     * @param keyFile has the keys of this pair of sites
-     * @param urls where the link nodes of the other site listen. Imports need them
-     * @param exports the services that the other site may import
-     * @param imports the services that are listed under names such as {@code ledger--west}
+     * @param keyFile the file with the encryption keys that the two sites share
+     * @param urls the URLs of the other site's link nodes, which are required to import services
+     * @param exports the local services that the other site may import
+     * @param imports the other site's services that this site lists, under names such as {@code
+     *     ledger--west}
      * @param failover the services whose calls go to the other site while this one has too few
      *     instances
      */
@@ -72,7 +76,10 @@ public record SiteSettings(
             List<String> exports,
             List<String> imports,
             List<String> failover) {
-        /** Returns all services that the link asks for, the most important first. */
+        /**
+         * Returns the services to request from the remote site in order of importance: first {@code
+         * imports}, then {@code failover}.
+         */
         public List<String> wanted() {
             return Stream.concat(imports.stream(), failover.stream()).distinct().toList();
         }

@@ -31,7 +31,8 @@ public final class SiteWeight {
     private boolean isFailing;
 
     /**
-     * Reads the file. Without one, the weight is always 100.
+     * Reads the site's initial weight from the given file. If no file is configured, the weight is
+     * always 100 percent.
      *
      * @throws BridgeSettingException if the file is unreadable or invalid
      */

@@ -37,7 +37,10 @@ record Readiness(
         return isComplete || age.compareTo(MAX_WAIT) >= 0 && !(lacksPeers && isEmpty);
     }
 
-    /** Says why the bridge is not ready, and for how long. */
+    /**
+     * Returns a message that explains why the bridge is not ready. If the wait has a time limit,
+     * the message includes the remaining time.
+     */
     String explain(Duration age) {
         if (lacksMetadata) {
             return "This bridge has not received the services of all members yet. If that lasts, see its log.";

@@ -38,8 +38,8 @@ public final class ReadinessTracker {
     private static final byte[] NO = {0};
 
     /**
-     * The initial delay between two questions to other bridges. It doubles after each one, up to a
-     * maximum.
+     * The initial delay before this bridge sends the readiness {@link #QUESTION} to the other
+     * bridges. The delay doubles with each attempt, up to {@link #MAX_WAIT_MILLIS}.
      */
     private static final long MIN_WAIT_MILLIS = 50;
 
@@ -98,8 +98,9 @@ public final class ReadinessTracker {
     }
 
     /**
-     * Starts comparing this bridge's Eureka registrations with those of other bridges until it is
-     * ready, and starts answering the same query from them.
+     * Starts asking other bridges whether they have the same Eureka registrations as this bridge.
+     * The question is repeated until this bridge is ready. Also registers the handler that answers
+     * this question when other bridges ask it.
      */
     public Subscription compareWithOtherBridges() {
         askLater(MIN_WAIT_MILLIS);
@@ -140,8 +141,10 @@ public final class ReadinessTracker {
     }
 
     /**
-     * Returns a hash of the Eureka registrations in the catalog. Registrations whose bridge has
-     * stopped are included, so a new bridge does not match until it has learned of them too.
+     * Returns a hash of the Eureka registrations in the catalog. A new bridge compares this hash
+     * with those of ready bridges to find out whether it knows all registrations. The hash also
+     * covers registrations whose bridge has stopped, because the new bridge must learn of those
+     * too.
      */
     private byte[] hash() {
         long sum = 0;

@@ -36,8 +36,8 @@ public final class ClientPortMonitor {
 
     /**
      * The delays between the probes of a client that must be checked urgently, for example because
-     * its connection has closed. One probe is not enough, because the port of a process that was
-     * just killed may still accept it.
+     * its connection has closed. Several probes are needed, because a port may still accept
+     * connections for a moment after its process was killed.
      */
     private static final long[] SERIES_MILLIS = {0, 50, 150};
 
@@ -53,9 +53,11 @@ public final class ClientPortMonitor {
     @FunctionalInterface
     public interface Connector {
         /**
-         * Starts a probe, and reports its result later, on the monitor's thread.
+         * Starts a connection attempt to the Eureka client's port. The listener receives the result
+         * later, on the monitor's thread.
          *
-         * @return false, without a result, if the client has no known address
+         * @return false if the client has no known address, in which case the listener is not
+         *     called
          */
         boolean probe(Lease lease, Consumer<Result> listener);
     }
@@ -71,8 +73,9 @@ public final class ClientPortMonitor {
         @Nullable Subscription timer;
 
         /**
-         * The index of the next delay in {@code SERIES_MILLIS}. Past the end of that array, the
-         * regular interval applies.
+         * The position in a series of urgent probes: {@code SERIES_MILLIS[step]} is the delay
+         * before the next probe. Once the series is over, the client is probed at the regular
+         * interval.
          */
         int step;
 
@@ -81,7 +84,10 @@ public final class ClientPortMonitor {
         }
     }
 
-    /** Creates the monitor, and the registry whose leases it probes. */
+    /**
+     * Creates the monitor together with its registry. The monitor probes the ports of the clients
+     * in that registry.
+     */
     public ClientPortMonitor(
             ClusterNode node,
             BridgeCounters counters,
@@ -148,7 +154,9 @@ public final class ClientPortMonitor {
         }
     }
 
-    /** Moves a client's next probe forward, unless one is already queued or running. */
+    /**
+     * Makes a client's next probe due immediately, unless one is already queued or running.
+     */
     private void hurry(Target target) {
         if (target.timer != null) {
             target.timer.close();

@@ -136,8 +136,8 @@ public final class ClusterRegistrations {
     }
 
     /**
-     * Returns whether so many clients have missed their heartbeats at all bridges that the network
-     * is the likely cause. One overdue client is never enough.
+     * Returns whether so many clients are overdue that the network is the likely cause. A client is
+     * overdue if no bridge has received its heartbeats in time. One overdue client is never enough.
      */
     boolean lacksManyHeartbeats() {
         List<Holding> leases =
@@ -183,14 +183,15 @@ public final class ClusterRegistrations {
     }
 
     /**
-     * Returns the instance that a Eureka client has also registered as a cluster member, or null if
-     * there is none.
+     * Returns the instance that a Eureka client has registered through its own gossip node, or null
+     * if there is none. Such an instance exists if the application uses both Eureka and gossip.
      */
     @Nullable Instance memberInstanceOf(Lease lease) {
         for (CatalogEntry entry : node.catalog().all(lease.instance().service())) {
             if (entry.isHeld()) {
-                // The catalog lists the instances that members have registered for themselves
-                // first, so no later entry can match.
+                // Only an instance that a member runs itself can match. The catalog lists all of
+                // those before the instances that are announced on behalf of other processes, so
+                // the search can stop here.
                 break;
             }
             if (lease.isSameAs(entry.instance())) {

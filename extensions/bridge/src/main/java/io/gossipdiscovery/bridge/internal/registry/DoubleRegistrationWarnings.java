@@ -22,7 +22,9 @@ public final class DoubleRegistrationWarnings {
     /** Maximum number of warnings. Further cases are not logged. */
     private static final int MAX_WARNINGS = 256;
 
-    /** Metadata that Spring's client adds by itself. */
+    /**
+     * The metadata keys that are added automatically to a Spring application's Eureka registration.
+     */
     private static final Set<String> AUTOMATIC = Set.of("management.port", "jmx.port", "gossip-id");
 
     private static final Logger log = BackgroundLog.getLogger(DoubleRegistrationWarnings.class);
@@ -35,8 +37,9 @@ public final class DoubleRegistrationWarnings {
     }
 
     /**
-     * Logs what a client's gossip registration lacks compared with its Eureka registration, once
-     * for each service and difference.
+     * Checks an application that registers through both Eureka and gossip. Logs a warning if its
+     * Eureka registration has a VIP, a metadata key or an OUT_OF_SERVICE status that its gossip
+     * registration lacks. Each distinct warning is logged once per service.
      */
     public void check(EurekaRegistration client) {
         Instance member = cluster.memberInstanceOf(new Lease(client, client.instance()));

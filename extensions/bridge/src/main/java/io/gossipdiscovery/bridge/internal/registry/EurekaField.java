@@ -126,8 +126,9 @@ public enum EurekaField {
     }
 
     /**
-     * Returns whether a value of this field is free of forbidden hosts. For example, a URL must not
-     * point to loopback if the node gossips over the network.
+     * Returns whether the host in a value of this field is allowed. For example, a URL must not
+     * point to loopback if the node gossips over the network. Fields that hold no host or URL
+     * accept any value.
      *
      * @param node the address of the local node
      */

@@ -224,8 +224,8 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
 
     /**
      * Returns the registration to store when a client registers again, keeping any status override.
-     * As in Eureka, registering cannot switch between {@code UP} and {@code OUT_OF_SERVICE},
-     * because that is left to an operator.
+     * A client cannot change its status from {@code UP} to {@code OUT_OF_SERVICE} or back by
+     * registering again. As in Eureka, that change is left to an operator.
      */
     EurekaRegistration registeredAfter(EurekaRegistration earlier) {
         boolean keepsStatus = isRunning() && earlier.isRunning();

@@ -37,12 +37,15 @@ public final class InstanceQuota {
     private record Use(String party, double size) {}
 
     /**
-     * Caches the sizes from the previous call, because measuring an instance requires encoding it.
+     * The owner and size of each instance in the last call to {@link #usage}. They are cached
+     * because an instance must be encoded to determine its size.
      */
     private Map<Instance, Use> measured = new IdentityHashMap<>();
 
     /**
-     * Returns the size of an instance in units of one ordinary instance. The result is at least 1.
+     * Returns how much of the quota an instance uses. An instance normally counts as 1. It counts
+     * proportionally more if it exceeds {@link #ORDINARY_BYTES} bytes or {@link #ORDINARY_ENTRIES}
+     * metadata entries.
      */
     public static double sizeOf(Instance instance) {
         double size =
@@ -54,7 +57,10 @@ public final class InstanceQuota {
         return Math.max(1, Math.ceil(size * 64) / 64);
     }
 
-    /** Returns the quota of one client or site link, given how much all the others use together. */
+    /**
+     * Returns how many normal-sized instances this node may announce for one client or one link to
+     * another site. {@code others} is the number that all other clients and links use together.
+     */
     public static double shareBeside(double others) {
         return SHARE * (TOTAL - others);
     }
@@ -75,7 +81,10 @@ public final class InstanceQuota {
         return TOTAL - usage.values().stream().mapToDouble(it -> it).sum();
     }
 
-    /** Returns the quota that the instances use, summed by {@linkplain #partyOf owner}. */
+    /**
+     * Returns how much quota the instances use, summed for each {@linkplain #partyOf owner}. The
+     * owner of an instance is the client that registered it or the site link that imported it.
+     */
     public Map<String, Double> usage(Collection<Instance> instances) {
         Map<Instance, Use> earlier = measured;
         measured = new IdentityHashMap<>(instances.size());
@@ -89,8 +98,9 @@ public final class InstanceQuota {
     }
 
     /**
-     * Returns the name of a client whose quota has no room for another instance like its existing
-     * ones. Site links are skipped, because they report a full quota themselves.
+     * Returns the name of a client that has used up its quota, if there is one. A quota counts as
+     * used up if the remaining space is smaller than the client's largest instance. Instances
+     * imported from other sites are skipped, because their links report a full quota themselves.
      */
     Optional<String> fullParty(Collection<Instance> instances) {
         Map<String, Double> usage = usage(instances);

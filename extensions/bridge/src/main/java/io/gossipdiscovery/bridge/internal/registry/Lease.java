@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Lease {
     /**
-     * The minimum lease duration for a client that may still be sending its heartbeats to another
-     * bridge or Eureka server.
+     * The minimum time for which a lease stays valid when it is extended without a heartbeat. The
+     * client may still be sending its heartbeats to another bridge or Eureka server, and needs time
+     * to switch to this bridge.
      */
     static final long GRACE_SECONDS = 90;
 
@@ -75,7 +76,8 @@ public final class Lease {
     private long preservedSeconds;
 
     /**
-     * The lease clock time at which the instance's announced state, {@link #holding}, last changed.
+     * When {@link #holding}, the state that is announced for the instance, last changed. The time
+     * is in seconds, as measured by the registry's {@code LeaseClock}.
      */
     private long changedSeconds;
 
@@ -106,8 +108,8 @@ public final class Lease {
 
     void update(EurekaRegistration registration, Instance next) {
         if (!gossipId(next).equals(gossipId(packed))) {
-            // A different gossip id means that the application has restarted. The old process may
-            // have run a gossip node, but that says nothing about the new process.
+            // The "gossip-id" metadata entry has changed, so the application has restarted. Forget
+            // that it was a gossip member, because the new process may not run a gossip node.
             memberSeconds = null;
         }
         packed = next;
@@ -203,8 +205,9 @@ public final class Lease {
     }
 
     /**
-     * Returns whether an instance that a member has registered through gossip is the same
-     * application as this Eureka client, judging by its id, address or gossip id.
+     * Returns whether the given instance, which was registered through gossip, is the same
+     * application as this Eureka client. That is assumed if both have the same instance id, the
+     * same host and port, or the same {@link #GOSSIP_ID} metadata value.
      */
     boolean isSameAs(Instance own) {
         boolean isSameHost = own.host().equalsIgnoreCase(packed.host()) || own.host().equals(ip);

@@ -24,7 +24,10 @@ final class LeaseClock {
         lastNanos = nowNanos;
     }
 
-    /** Returns the current lease time in whole seconds. */
+    /**
+     * Returns the whole seconds that have elapsed on this clock, which excludes the time during
+     * which it was stopped.
+     */
     long seconds() {
         return TimeUnit.NANOSECONDS.toSeconds(elapsedNanos);
     }

@@ -10,16 +10,17 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Decides whether a failed port probe means that a client has stopped. A firewall in front of the
- * bridge would make all clients look dead, so the first failure of a port triggers probes of other
- * clients. The failure is confirmed only if at least as many ports are reachable as are failing.
+ * Decides whether a failed port probe means that a Eureka client has stopped. The fault may instead
+ * be on the bridge's side, such as a firewall that blocks all of its probes. When a port first
+ * fails, the ports of other clients are therefore probed for comparison. The failure is confirmed
+ * only if at least as many ports are reachable as are failing.
  *
  * <p>This class has no clock, does no I/O and is not thread-safe.
  */
 final class PortProbeEvaluator {
     /**
-     * How many other clients are probed immediately when a port begins to fail, to rule out a fault
-     * in the bridge's own network.
+     * The number of other Eureka clients that are probed immediately when one client's port becomes
+     * unreachable. The results show whether this node's own network is at fault.
      */
     private static final int WITNESSES = 32;
 
@@ -27,8 +28,9 @@ final class PortProbeEvaluator {
     private final Consumer<Lease> probeNow;
 
     /**
-     * Counts how often any client's port has started to fail. Each successful probe is stamped with
-     * this value, which shows whether it came after the latest new failure.
+     * A counter that increases each time a client's port starts to fail. A successful probe saves
+     * the current value in the state of its port. If the saved value is still current, that port
+     * has been reached since the latest failure began.
      */
     private long newFailures;
 
@@ -85,9 +87,11 @@ final class PortProbeEvaluator {
         // just as its port began to refuse is not counted, because it has really stopped.
         int unexplained = (int) failing.stream().filter(it -> !it.port.hasDisconnected()).count();
         int unknown = Math.max(0, Math.min(WITNESSES, working) - reached);
-        // Trust the failures if at least as many other ports have been reached since, which shows
-        // that the bridge's network works. A lone failure needs no such proof, unless some ports
-        // have never been reachable, which suggests a firewall.
+        // Ports that have accepted a connection since the latest port began to fail show that the
+        // bridge's network works. Trust the failures if there are at least as many of these ports
+        // as unexplained failures. Cross-checks of other ports that have not succeeded yet
+        // ("unknown") count as failures here. A single failure needs no such proof, unless some
+        // ports have never been reachable, which suggests a firewall.
         boolean isCredible = unexplained + unknown <= Math.max(hasUnreached ? 0 : 1, reached);
         suspectsItself = unexplained > Math.max(1, working);
 

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class PortState {
     /**
-     * If a client's port starts refusing within this time of its connection closing, its process is
-     * assumed to have stopped.
+     * A client's process is assumed to have stopped if two events occur within this time of each
+     * other: its connection to the bridge closes, and its own port starts to refuse connections.
      */
     private static final long SAME_MOMENT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -32,9 +32,10 @@ final class PortState {
     Verdict verdict = Verdict.NONE;
 
     /**
-     * The value of {@code PortProbeEvaluator.newFailures} at the last successful probe of this
-     * port. If the two are still equal, the bridge has reached this port since another port last
-     * started to fail.
+     * The value of the counter {@code PortProbeEvaluator.newFailures} when this port last accepted
+     * a probe. That counter increases whenever any client's port starts to fail. If it still has
+     * this value, this port was reached after the latest failure began, which suggests that the
+     * bridge's own network works.
      */
     long acceptedAfter;
 
@@ -93,8 +94,9 @@ final class PortState {
     }
 
     /**
-     * Makes failed probes count even before a probe has succeeded. This is for a client taken over
-     * from a stopped bridge, which has been running for a while and should have its port open.
+     * Makes failed probes count even before a probe has succeeded. This is used when this bridge
+     * takes over a Eureka client from a stopped bridge. Such a client has been running for a while,
+     * so its port should be open.
      */
     void expectOpen() {
         isExpectedOpen = true;
@@ -104,9 +106,9 @@ final class PortState {
         hasWorked = true;
         failure = null;
         failures = 0;
-        // A port that had only timed out is considered healthy again. A port that had refused
-        // connections may now belong to another process, so that verdict stays until the client
-        // sends a heartbeat.
+        // The port has accepted a connection. If it was marked SILENT because of timeouts, it now
+        // counts as healthy again. If it was marked REFUSED, another process may have taken the
+        // port since, so it stays REFUSED until the client sends a heartbeat.
         if (verdict == Verdict.SILENT) {
             verdict = Verdict.NONE;
         }
@@ -121,7 +123,8 @@ final class PortState {
     }
 
     /**
-     * Resets the count of failed probes. Called if the bridge's own network is their likely cause.
+     * Resets the count of failed probes. Called when the failures were probably caused by the
+     * bridge's own network rather than by the client.
      */
     void excuse() {
         failures = 0;
@@ -135,8 +138,9 @@ final class PortState {
     }
 
     /**
-     * Records a heartbeat. This clears a confirmed failure, and further failures are ignored until
-     * a probe has succeeded again.
+     * Records a heartbeat from the client. If the client's port had been confirmed as unreachable,
+     * that verdict is cleared. Failed probes of the port are then ignored until one probe has
+     * succeeded.
      */
     void heard() {
         disconnectedNanos = null;

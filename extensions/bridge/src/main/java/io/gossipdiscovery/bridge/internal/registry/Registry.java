@@ -35,14 +35,16 @@ import java.util.stream.Stream;
  * Manages the leases of the Eureka clients at one bridge, and announces their instances to the
  * cluster. It has no clock, does no I/O and is not thread-safe.
  *
- * <p>Bridges share only the catalog. Each bridge keeps its own leases, and announces each instance
- * with a {@link Holding} state that reflects the heartbeats and probes it has seen. If bridges
- * disagree, the healthiest state wins. Missed heartbeats or failed probes at one bridge therefore
- * only demote an instance to a last resort, whose port each node then checks. Only an explicit
- * request removes an instance from all bridges.
+ * <p>Bridges share the catalog, but not their leases. Each bridge announces an instance with a
+ * {@link Holding} state that reflects the heartbeats and probes it has seen. If bridges disagree,
+ * the healthiest state wins.
  *
- * <p>If the node is full or stopping, a method throws a {@link HttpStatusException} and changes
- * nothing.
+ * <p>Only an explicit request removes an instance from all bridges. Missed heartbeats or failed
+ * probes at one bridge can at most demote the instance to a last resort. Each node then checks the
+ * instance's port itself.
+ *
+ * <p>If the node is stopping or has no room for more instances, an attempted change fails with an
+ * {@link HttpStatusException} and has no effect.
  */
 public final class Registry {
 
@@ -83,8 +85,9 @@ public final class Registry {
     /**
      * Creates a registry without leases.
      *
-     * @param notProbed the services to whose ports no node may connect
-     * @param probeNow gets each new lease, and each one whose port should be probed at once
+     * @param notProbed the services whose ports must not be probed by any node
+     * @param probeNow a callback that is invoked for each new lease, and whenever the port of a
+     *     lease's client should be probed at once
      */
     public Registry(
             ClusterNode node,
@@ -137,16 +140,18 @@ public final class Registry {
         if (known == null || known.isOutdated(dirty)) {
             return null;
         }
-        // After a network partition, another bridge may have an older version of the registration.
-        // Make the client register again in that case too.
+        // This bridge's copy of the registration is up to date. After a network partition, however,
+        // another bridge may still announce an outdated copy. If so, make the client register
+        // again.
         Instance theirs = cluster.heldByOthers(key);
         if (theirs != null && EurekaRegistration.unpack(theirs).isOutdated(dirty)) {
             return null;
         }
         Lease lease = leases.containsKey(key) ? leases.get(key) : put(known);
         if (lease.isDormant) {
-            // The heartbeat brings a hidden instance back into the catalog. Check the quota first,
-            // because other instances may have used it up in the meantime.
+            // The instance of a dormant lease is not in the catalog, and this heartbeat adds it
+            // again. Check first that it still fits into the quota, which other instances may have
+            // used up in the meantime.
             requireRoom(known);
         }
         heard(lease);
@@ -174,11 +179,13 @@ public final class Registry {
     }
 
     /**
-     * Registers or renews a client that was copied from an existing Eureka server. An unchanged
-     * entry does not bring back a client that this bridge has removed, because Eureka may list a
-     * stopped client for a long time.
+     * Applies a registration that this bridge has fetched from an existing Eureka server, by
+     * registering the client or renewing its lease.
      *
-     * @param before the client's entry in the previous copy, or null
+     * <p>Eureka may list a stopped client for a long time. A client that this bridge has removed is
+     * therefore registered again only if its registration has changed since the previous fetch.
+     *
+     * @param before the client's registration from the previous fetch, or null
      * @throws IllegalArgumentException if the registration is too large, or its host is not allowed
      */
     public void copy(EurekaRegistration sent, @Nullable Instance before) {
@@ -249,10 +256,11 @@ public final class Registry {
     }
 
     /**
-     * Removes the matching registrations from all bridges, and returns their number.
+     * Removes the matching registrations from all bridges, and returns how many were removed.
      *
-     * @param isRevoked tests an instance and the hash of its client's token, which is empty if this
-     *     bridge does not know it
+     * @param isRevoked selects the registrations to remove. It receives the instance and the hash
+     *     of the token that its client used. The hash is empty if this bridge does not know the
+     *     token
      */
     public int revoke(BiPredicate<Instance, String> isRevoked) {
         List<Instance.Key> keys =
@@ -287,8 +295,9 @@ public final class Registry {
     }
 
     /**
-     * Returns a registration that is not in the catalog, either because the client is listed as a
-     * member or because it has only just registered.
+     * Returns a Eureka client's registration if it is missing from the catalog, or null otherwise.
+     * A registration is missing if it has only just arrived, or if the client also runs a gossip
+     * node and therefore announces its instance itself.
      */
     public @Nullable EurekaRegistration findUnlisted(Instance.Key key) {
         boolean isNew = node.held().get(key).isPresent() && cluster.client(key).isEmpty();
@@ -370,9 +379,11 @@ public final class Registry {
                 // there. Give the client time to switch to this bridge.
                 lease.extend(clock.seconds());
             }
-            // Keep the lease from expiring during self-preservation, or while the client sends its
-            // heartbeats to another bridge. If that bridge stopped, the cluster would otherwise be
-            // left with this bridge's report that a healthy client has expired.
+            // Keep the lease from expiring in two cases. In the first, the client sends its
+            // heartbeats to another bridge. If the lease expired here and that bridge then stopped,
+            // the cluster would see the healthy client as expired. In the second, so many clients
+            // are missing heartbeats that the network is probably at fault (Eureka's
+            // "self-preservation").
             if (lease.holding == Holding.OVERDUE
                             && cluster.isRenewedElsewhere(lease.instance().key())
                     || isPreserving && lease.isListed() && !lease.isExpired()) {
@@ -404,9 +415,9 @@ public final class Registry {
     }
 
     /**
-     * Returns whether a lease has expired and can be removed. An instance that this bridge
-     * announces is kept despite expiry if probes have reached its port, or if a bridge still
-     * considers it alive.
+     * Returns whether a lease has expired and can be removed. If this bridge announces the
+     * instance, an expired lease is kept in two cases: probes have reached the instance's port, or
+     * any bridge in the cluster still considers the instance alive.
      */
     private boolean hasEnded(Lease lease) {
         long now = clock.seconds();
@@ -430,9 +441,9 @@ public final class Registry {
     }
 
     /**
-     * Tells the cluster if missed heartbeats or a probe have changed the state of a lease. If
-     * another bridge has changed the registration in the meantime, this bridge drops its own
-     * version instead.
+     * Announces the new state of a lease to the cluster if missed heartbeats or a probe have
+     * changed it. If another bridge has updated the registration in the meantime, this bridge stops
+     * announcing its outdated copy instead.
      */
     private void follow(Lease lease) {
         if (lease.holding == lease.wanted(clock.seconds()) || !isCurrent(lease)) {
@@ -448,7 +459,9 @@ public final class Registry {
         }
     }
 
-    /** Records the result of a probe. */
+    /**
+     * Updates a client's lease with the result of a test connection to the client's port.
+     */
     void probed(Lease lease, TcpProbe.Result result, long nowNanos) {
         if (result == TcpProbe.Result.LOCAL_ERROR) {
             counters.add(Count.PROBE_ERRORS);
@@ -469,8 +482,9 @@ public final class Registry {
         } else if (!lease.port.hasWorked()
                 && lease.port.verdict == Verdict.NONE
                 && (lease.isDormant || cluster.unreachableForOthers().contains(lease.instance()))) {
-            // This bridge has never reached the client either, so accept the other bridge's report
-            // that the port is unreachable.
+            // Another bridge reports the client's port as unreachable, or the instance is already
+            // hidden from the cluster. This bridge has never reached the port, so treat the failure
+            // as confirmed.
             lease.port.verdict = Verdict.REFUSED;
             believeFailure(lease);
         }
@@ -492,8 +506,8 @@ public final class Registry {
     }
 
     /**
-     * Returns a human-readable reason why the bridge is in self-preservation, or empty if it is
-     * not.
+     * Returns a human-readable reason why this registry suspects a network fault rather than
+     * stopped clients, or empty if it does not. Eureka calls this state self-preservation.
      */
     public Optional<String> suspicion() {
         if (probeEvaluator.suspectsItself()) {
@@ -620,7 +634,8 @@ public final class Registry {
         try {
             change.run();
         } catch (HttpStatusException e) {
-            // The bridge is stopping or full. The latter case is already recorded in the counters.
+            // Skip the change, because the bridge is stopping or has no room for more instances. A
+            // lack of room has already been recorded in the counters.
         }
     }
 

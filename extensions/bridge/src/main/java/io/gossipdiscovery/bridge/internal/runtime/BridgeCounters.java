@@ -27,13 +27,19 @@ public final class BridgeCounters {
         PROBE_REFUSED,
         /** Instances that were marked unreachable because connections to their port timed out. */
         PROBE_SILENT,
-        /** Probes that the bridge could not start, for example without a file descriptor. */
+        /**
+         * Port probes that the bridge could not start, for example because it had run out of file
+         * descriptors.
+         */
         PROBE_ERRORS,
         /** Requests that got an answer. */
         HTTP_REQUESTS,
         /** Requests that were malformed or not supported. */
         HTTP_INVALID,
-        /** Requests without the right token, or from a web page. */
+        /**
+         * Requests that were denied because they lacked a valid token, or because a web page had
+         * sent them through a browser.
+         */
         HTTP_DENIED,
         /** Requests that were delayed, because their address had sent too many wrong tokens. */
         HTTP_THROTTLED,

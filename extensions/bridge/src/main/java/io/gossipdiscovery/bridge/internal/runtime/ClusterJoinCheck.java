@@ -4,9 +4,9 @@ import io.gossipdiscovery.GossipDiscovery;
 
 /**
  * Decides whether a bridge has found its cluster, and can therefore be sure that an unknown service
- * does not exist. That is assumed once no seed is missing, or once a peer with instances has been
- * seen. Until then, queries for unknown services get an error, so that clients keep their cached
- * addresses. Thread-safe.
+ * does not exist. The cluster counts as found once all seeds are live members, or once the bridge
+ * has seen a peer that has registered instances. Until then, queries for unknown services get an
+ * error, so that clients keep their cached addresses. Thread-safe.
  */
 public final class ClusterJoinCheck {
 

@@ -16,8 +16,8 @@ public final class Datacenters {
     private List<String> others = List.of();
 
     /**
-     * The name of this site. It is remembered after all link nodes have stopped, because clients
-     * still ask for it.
+     * The name of this site, which is learned from the nodes that link it to other sites. The name
+     * is kept after those nodes have stopped, because clients still use it in their queries.
      */
     private Optional<String> home = Optional.empty();
 
@@ -30,7 +30,10 @@ public final class Datacenters {
         others = catalog.sites().stream().map(Site::name).toList();
     }
 
-    /** Returns the name of this site, if it has ever had one. */
+    /**
+     * Returns the last known name of the local site, or empty if the catalog has never reported
+     * one.
+     */
     public Optional<String> home() {
         return home;
     }
@@ -49,8 +52,9 @@ public final class Datacenters {
     }
 
     /**
-     * Returns the site for a lower-case datacenter name, or null if the name is unknown. The local
-     * datacenter yields an empty string if this cluster has no site name.
+     * Translates a Consul datacenter name, in lower case, to the name of the site (cluster) that it
+     * stands for. Returns null if the datacenter is unknown. For the local datacenter, returns an
+     * empty string if this cluster has no site name.
      */
     public @Nullable String siteOf(String datacenter) {
         if (datacenter.equals(config.datacenter()) || home.equals(Optional.of(datacenter))) {

@@ -21,10 +21,11 @@ public final class RateLimit {
     private final Map<Object, Long> fullNanos = new LruMap<>(MAX_ADDRESSES);
 
     /**
-     * Creates buckets that are full.
+     * Creates a rate limiter in which each address starts with a full token bucket. The caller
+     * decides what a token stands for, such as a byte or a log line.
      *
-     * @param perSecond the units that an address may use each second in the long run
-     * @param burst the units that it may use at once
+     * @param perSecond the number of tokens that are added to a bucket each second
+     * @param burst the capacity of a bucket
      */
     public RateLimit(double perSecond, long burst) {
         nanosPerUnit = TimeUnit.SECONDS.toNanos(1) / perSecond;

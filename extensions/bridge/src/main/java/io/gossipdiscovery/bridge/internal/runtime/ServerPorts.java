@@ -26,9 +26,10 @@ import java.util.function.Consumer;
  */
 public final class ServerPorts {
     /**
-     * The maximum number of connections accepted in one event loop iteration. It is high enough to
-     * drain the kernel's accept queue, which one client could otherwise fill. It is below the limit
-     * for unauthenticated connections, so each connection is read before newer ones can evict it.
+     * The maximum number of connections accepted in one event loop iteration. The value is high
+     * enough to drain the kernel's accept queue, which one client could otherwise fill. It must
+     * stay below the limit for unauthenticated connections, at which the server closes older ones.
+     * Otherwise, a connection could be closed before its request is read.
      */
     private static final int ACCEPTS_AT_ONCE = 128;
 
@@ -56,7 +57,9 @@ public final class ServerPorts {
         return channels;
     }
 
-    /** Listens by TCP and returns the address. */
+    /**
+     * Opens a TCP server port for the given API, and returns the address to which it is bound.
+     */
     public static InetSocketAddress listen(
             Api api, InetSocketAddress address, EventLoop loop, Consumer<Channel> accepted) {
         return await(api, address, bind(address, loop, accepted));
@@ -86,17 +89,19 @@ public final class ServerPorts {
     }
 
     /**
-     * Waits until a port is open, and returns its address.
+     * Waits until the server socket of a bridge API is bound, and returns its address.
      *
-     * @throws BridgeSettingException if it cannot be opened
+     * @throws BridgeSettingException if the socket cannot be bound
      */
     public static InetSocketAddress await(Api api, InetSocketAddress address, ChannelFuture bind) {
         return await("The bridge", api.toString(), address, bind);
     }
 
     /**
-     * Waits until the port of any server is open, and returns its address. The error message names
-     * the server and its setting.
+     * Waits for a bind operation to complete, and returns the bound address.
+     *
+     * @param server the name of the server for the error message, such as "The bridge"
+     * @param setting the setting that the error message tells the user to change
      */
     public static InetSocketAddress await(
             String server, String setting, InetSocketAddress address, ChannelFuture bind) {

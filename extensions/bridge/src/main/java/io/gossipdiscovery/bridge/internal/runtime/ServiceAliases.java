@@ -37,7 +37,10 @@ public final class ServiceAliases {
         this.namesOf = namesOf;
     }
 
-    /** Updates the aliases. Must be called after each change of the catalog. */
+    /**
+     * Records the aliases (Consul tags or Eureka VIP addresses) that the local instances of each
+     * service have in common. Must be called after each change of the catalog.
+     */
     public void update(Catalog catalog) {
         if (catalog.version() <= catalogVersion || catalog.sites().isEmpty()) {
             return;

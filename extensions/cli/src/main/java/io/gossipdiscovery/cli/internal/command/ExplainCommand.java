@@ -50,8 +50,8 @@ final class ExplainCommand extends ClusterCommand {
             String service = services.tailSet(subject).first();
             return new ServiceExplanation(cluster, view, recentlyEnded, service).answer();
         }
-        // Also ask the catalog, which resolves names with the local site's suffix, such as
-        // orders--east.
+        // The subject may be a service name with the local site's suffix, such as orders--east.
+        // Such names are not in the set above, but the catalog resolves them.
         if (!view.catalog().all(subject).isEmpty()) {
             return new ServiceExplanation(cluster, view, recentlyEnded, subject).answer();
         }

@@ -143,9 +143,9 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
     }
 
     /**
-     * Creates the program.
+     * Creates the picocli command line for the {@code gossip} tool.
      *
-     * @param environment the environment variables, of which it reads only the secrets
+     * @param environment the environment variables, which are used only to read secrets
      */
     static CommandLine commandLine(Map<String, String> environment) {
         CommandLine program =

@@ -24,9 +24,9 @@ final class PacketLoss {
     record Pair(String from, String to) {}
 
     /**
-     * The paths on which packets were lost. Each inner list describes one path in several ways:
-     * first as a pair of nodes, and then with the sender or receiver widened to its subnet or to
-     * all nodes.
+     * One entry for each sender and receiver between which packets were lost. An entry starts with
+     * the exact pair of nodes. It continues with the more general pairs that cover it, in which a
+     * node is replaced by its subnet or by all nodes, such as {@code 10.0.3.*} to {@code 10.0.4.*}.
      */
     private final List<List<Pair>> lost = new ArrayList<>();
 
@@ -92,9 +92,10 @@ final class PacketLoss {
     }
 
     /**
-     * Chooses how to summarize a failing path: by its two nodes, or more broadly, for example by
-     * their subnets. Among the given pairs between which no packets get through, it returns the
-     * pair that covers the most losses, or else the two nodes.
+     * Chooses how broadly to report the packet loss between two nodes. Each given pair is one way
+     * to describe the sender and the receiver, such as "node to node" or "subnet to subnet".
+     * Returns the completely blocked pair that explains the most losses. If no pair is completely
+     * blocked, returns the first pair, which names the two nodes.
      */
     private Pair largestBlocked(List<Pair> groups) {
         return groups.stream()

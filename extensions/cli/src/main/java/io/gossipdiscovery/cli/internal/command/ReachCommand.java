@@ -55,7 +55,11 @@ final class ReachCommand extends ClusterCommand {
         return check(cluster, cluster.view());
     }
 
-    /** Asks all nodes what they have sent, then what they have received. */
+    /**
+     * Checks whether the nodes can reach each other. First asks each node which of its pings are
+     * unanswered. After a pause, asks each node when it last received a packet from each peer,
+     * which shows whether those pings arrived.
+     */
     static Answer check(ClusterClient cluster, ClusterView view) throws InterruptedException {
         List<Address> nodes =
                 view.members().stream()
@@ -101,8 +105,9 @@ final class ReachCommand extends ClusterCommand {
     /**
      * Finds the pings that were sent but did not arrive.
      *
-     * @param keepsConnections whether the transport keeps its connections open, as TCP does. An
-     *     earlier arrival then counts as evidence that the path still works
+     * @param keepsConnections whether the transport keeps its connections open, as TCP does. If so,
+     *     a path between two nodes that has no lost ping counts as working now, however long ago
+     *     its last packet arrived
      */
     private static PacketLoss compare(
             Map<Address, Snapshot> sent,

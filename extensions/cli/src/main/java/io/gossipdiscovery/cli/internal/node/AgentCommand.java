@@ -40,7 +40,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Runs a node, a bridge and links until a signal arrives. */
+/**
+ * The {@code agent} command, which runs a node until a signal stops the process. The node can also
+ * serve registry APIs such as Eureka's, and link this site to other sites.
+ */
 @Command(
         name = "agent",
         description = {

@@ -20,15 +20,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A service at a fixed address, which an agent announces while it can connect to it. The service
- * stays listed as long as at least one agent reaches it. Not thread-safe.
+ * A service at a fixed address that is announced by an agent (a node run from the command line).
+ * The agent announces the service while its port accepts connections. If there are several agents,
+ * the service stays listed as long as one of them can connect. Not thread-safe.
  */
 final class FixedAddressService {
 
     /**
-     * The number of failed probes during which the agent still announces a service on another
-     * machine, marked as unreachable, before dropping it. The mark makes each node check the
-     * service itself, in case only the agent's network is at fault.
+     * If a service on another machine stops answering, the agent announces it as unreachable for
+     * this many failed probes, and then drops it. In the meantime, every node checks the service's
+     * port for itself, in case only the agent's network is at fault.
      */
     private static final int DOUBTED_PROBES = 2;
 
@@ -106,7 +107,10 @@ final class FixedAddressService {
         return node.held().get(instance.key()).isPresent() && listed().isEmpty();
     }
 
-    /** Connects to the service once, and acts on the result. */
+    /**
+     * Opens a test connection to the service, and announces the service if that succeeds. If
+     * connections are refused or keep timing out, this node eventually stops announcing it.
+     */
     void probe() {
         String nodeHost = node.self().address().host();
         if (holding == Holding.BESIDE && !instance.host().equals(nodeHost)) {
@@ -129,8 +133,8 @@ final class FixedAddressService {
 
     private void hold() {
         doubts = 0;
-        // Announce the instance, unless another agent already announces it with different
-        // attributes. The two agents would otherwise keep overwriting each other.
+        // Announce the instance, unless another node already announces it with different
+        // attributes. The two nodes would otherwise keep overwriting each other's announcement.
         if (listed().filter(it -> !it.isOrphan() && !isEqual(it)).isEmpty()) {
             node.held().hold(instance, holding);
         }
@@ -154,7 +158,9 @@ final class FixedAddressService {
         }
         if (listed().filter(it -> it.isOrphan() && holdingOf(it) != Holding.UNREACHABLE)
                 .isPresent()) {
-            node.held().withdraw(instance.key()); // No running agent can reach the service.
+            // Neither this node nor any other running node can reach the service, so remove it from
+            // all catalogs.
+            node.held().withdraw(instance.key());
         }
         if (!Boolean.FALSE.equals(wasUp)) {
             log.warn(

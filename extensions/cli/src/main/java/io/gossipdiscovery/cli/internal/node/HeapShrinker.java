@@ -27,8 +27,9 @@ final class HeapShrinker {
     }
 
     /**
-     * Runs a garbage collection, but only after the heap has doubled, so that a heap that cannot
-     * shrink causes just one pause.
+     * Runs a garbage collection so that the JVM can release unused heap memory. This is repeated
+     * only once the heap has doubled since the previous run. Otherwise, a heap that cannot shrink
+     * would cause a pause every second.
      */
     private void shrink() {
         if (Runtime.getRuntime().totalMemory() > limit) {

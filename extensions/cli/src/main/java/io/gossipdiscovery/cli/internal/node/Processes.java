@@ -62,7 +62,10 @@ final class Processes {
         return process.isAlive() && stat(process).filter(it -> it[STATE].equals("Z")).isEmpty();
     }
 
-    /** Returns whether Ctrl-C in a terminal reaches this process, and so its children. */
+    /**
+     * Returns whether this process runs in the foreground of a terminal. If so, Ctrl-C sends a
+     * signal to its child processes as well as to this process.
+     */
     static boolean isInForeground() {
         return stat(ProcessHandle.current())
                 .map(it -> it[GROUP].equals(it[FOREGROUND_GROUP]) && !it[GROUP].equals("0"))

@@ -25,8 +25,9 @@ final class ProgramRegistration {
     private static final Logger log = BackgroundLog.getLogger(ProgramRegistration.class);
 
     /**
-     * The interval between two checks of the program. A shorter one applies until its port accepts
-     * the first connection.
+     * The interval between two checks of the child program that {@code gossip run} has started.
+     * Until the program's port has accepted a connection, the shorter {@link #FIRST_CHECK_MILLIS}
+     * applies.
      */
     private static final long CHECK_MILLIS = 1_000;
 

@@ -65,8 +65,10 @@ final class ProgramRunner {
     /**
      * Creates a runner without starting the program.
      *
-     * @param lastCalls time between the drain and the signal
-     * @param killAfter time between the signal and SIGKILL. Null for no limit
+     * @param lastCalls how long the program may still serve calls after its instance is announced
+     *     as draining, before the program is sent the stop signal
+     * @param killAfter how long the program may take to exit after the stop signal before it gets
+     *     SIGKILL, or null for no limit
      */
     ProgramRunner(
             ProgramRegistration registration, Duration lastCalls, @Nullable Duration killAfter) {

@@ -31,7 +31,10 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 
-/** Runs a program, and a node that lists it as an instance. */
+/**
+ * The {@code run} command. It starts a program as a child process, and runs a node that announces
+ * the program as a service instance.
+ */
 @Command(
         name = "run",
         description = {

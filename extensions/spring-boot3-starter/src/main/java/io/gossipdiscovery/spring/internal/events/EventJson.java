@@ -77,8 +77,8 @@ public final class EventJson {
     }
 
     /**
-     * Registers a serializer and a deserializer that convert a type to and from another JSON
-     * representation.
+     * Registers a serializer and a deserializer that represent {@code type} as {@code form} in
+     * JSON, for example a {@code Month} as an {@code Integer}.
      */
     private static <T, F> void store(
             SimpleModule module,
