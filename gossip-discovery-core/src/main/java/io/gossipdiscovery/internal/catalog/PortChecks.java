@@ -98,8 +98,8 @@ public final class PortChecks {
         int silences;
 
         /**
-         * Whether the port has ever refused a connection. This is not reset when it accepts again,
-         * because another program may have taken the port.
+         * Whether the port has refused a connection. Such a port is not checked again, because
+         * another program may take it over.
          */
         boolean hasRefused;
 

@@ -107,8 +107,7 @@ public final class DnsServer {
      * Opens the UDP and TCP ports and returns their common address. Must not be called on the event
      * loop.
      */
-    // RCVBUF_ALLOCATOR has no replacement in Netty 4.1.
-    @SuppressWarnings("deprecation")
+    @SuppressWarnings("deprecation") // RCVBUF_ALLOCATOR has no replacement in Netty 4.1.
     public InetSocketAddress listen(InetSocketAddress address) {
         for (int attempt = 1; ; attempt++) {
             ChannelFuture udp =
