@@ -16,16 +16,17 @@ import java.util.Optional;
  *
  * <p>The node is said to <em>hold</em> these instances. They differ from the instances that it runs
  * itself:
+ *
  * <ul>
- * <li>If the holding node dies, leaves or restarts, the nodes that know the instance keep it as an
- * {@linkplain CatalogEntry#isOrphan orphan}. After two minutes, an orphan gets calls only as a last
- * resort. It is kept until a node holds or withdraws the instance, or until a check of its port
- * shows that it has stopped.
- * <li>Several nodes may hold the same instance, which is still listed only once. If one of them
- * changes or withdraws the instance, the others drop their copies.
- * <li>A held instance is not listed while any node itself runs an instance of that service with the
- * same id, or with the same host and port.
- * <li>The node does not drain a held instance, and does not check whether it is running.
+ *   <li>If the holding node dies, leaves or restarts, the nodes that know the instance keep it as
+ *       an {@linkplain CatalogEntry#isOrphan orphan}. After two minutes, an orphan gets calls only
+ *       as a last resort. It is kept until a node holds or withdraws the instance, or until a check
+ *       of its port shows that it has stopped.
+ *   <li>Several nodes may hold the same instance, which is still listed only once. If one of them
+ *       changes or withdraws the instance, the others drop their copies.
+ *   <li>A held instance is not listed while any node itself runs an instance of that service with
+ *       the same id, or with the same host and port.
+ *   <li>The node does not drain a held instance, and does not check whether it is running.
  * </ul>
  *
  * <p>Thread-safe. No method does I/O. Changes reach the catalog a moment later, and changes in

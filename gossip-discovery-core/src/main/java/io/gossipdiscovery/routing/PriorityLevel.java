@@ -176,9 +176,7 @@ final class PriorityLevel<T> {
         return distinct;
     }
 
-    /**
-     * Returns the average failure rate of the instances in this priority level.
-     */
+    /** Returns the average failure rate of the instances in this priority level. */
     double failureRate() {
         double sum = 0;
         for (Member<T> member : members) {

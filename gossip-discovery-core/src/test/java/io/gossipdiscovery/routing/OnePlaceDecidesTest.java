@@ -72,6 +72,8 @@ class OnePlaceDecidesTest {
                         "InitialViewWaiter", // looks whether a service is known at all
                         "EurekaResponseCache", // shows the status to Eureka's clients
                         "ImportRepair", // compares the imports of a link with the catalog
+                        "ProblemTracker", // asks the Router only about services that may be in
+                        // trouble
                         "ServicesCommand",
                         "SiteMeters",
                         "SitesCommand",

@@ -20,9 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/**
- * An {@link EventQueue} that calls all of its subscribers on a single thread. Thread-safe.
- */
+/** An {@link EventQueue} that calls all of its subscribers on a single thread. Thread-safe. */
 public final class SubscriberQueue implements EventQueue {
     /**
      * Maximum number of publishers with a pending notification about lost events. At the limit, the

@@ -143,9 +143,7 @@ public final class BackgroundLog {
                     MessageFormatter.basicArrayFormat(pattern, arguments));
         }
 
-        /**
-         * Logs an event from SLF4J's fluent API, including its key-value pairs.
-         */
+        /** Logs an event from SLF4J's fluent API, including its key-value pairs. */
         @Override
         public void log(LoggingEvent event) {
             LoggingEventBuilder line =

@@ -5,9 +5,7 @@ import io.gossipdiscovery.model.Address;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * Adds the default gossip port to node addresses that were given without a port.
- */
+/** Adds the default gossip port to node addresses that were given without a port. */
 public final class DefaultPort {
     public static final int FIRST = 7946;
     public static final int LAST = 7955;

@@ -28,10 +28,11 @@ import java.util.stream.Stream;
 /**
  * Merges the instances that gossip knows with those of another registry, without duplicates. An
  * instance is excluded if either source indicates that it should get no calls:
+ *
  * <ul>
- * <li>Gossip's {@link Route} leaves the instance out, or gossip has recently seen it stop.
- * <li>The instance is set up to register with the other registry, but that registry does not list
- * it. The cause may be an operator, a health check or a tag.
+ *   <li>Gossip's {@link Route} leaves the instance out, or gossip has recently seen it stop.
+ *   <li>The instance is set up to register with the other registry, but that registry does not list
+ *       it. The cause may be an operator, a health check or a tag.
  * </ul>
  *
  * <p>The second rule has two exceptions. A new instance may merely be missing from the other

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Computes the list of current problems, which is shown in the log, the cluster page, the health
@@ -178,15 +179,23 @@ public final class ProblemTracker {
      * site, such as {@code orders--west}, because that case is reported as a problem of the site.
      */
     private boolean hasOnlyLastResorts(Catalog catalog, String service) {
+        // Routing every service after each change would slow down the start of a large cluster.
+        if (Stream.of(catalog.all(service), catalog.dead(service), catalog.remote(service))
+                .noneMatch(entries -> entries.stream().anyMatch(ProblemTracker::mayHaveStopped))) {
+            return false;
+        }
         List<CatalogEntry> called = router.route(catalog, service).entries();
         return !called.isEmpty()
-                && called.stream()
-                        .allMatch(it -> it.status() != MemberStatus.ALIVE || it.isOrphan())
+                && called.stream().allMatch(ProblemTracker::mayHaveStopped)
                 && called.stream()
                         .anyMatch(
                                 it ->
                                         it.site().isEmpty()
                                                 || ServiceName.parse(service).site().isEmpty());
+    }
+
+    private static boolean mayHaveStopped(CatalogEntry entry) {
+        return entry.status() != MemberStatus.ALIVE || entry.isOrphan();
     }
 
     private static Problem lastResort(String service, boolean isCalled) {

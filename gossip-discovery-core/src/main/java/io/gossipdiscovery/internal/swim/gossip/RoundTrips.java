@@ -52,9 +52,7 @@ public final class RoundTrips {
     private final MemberList members;
     private final Map<Long, Pending> pending = new LruMap<>(MAX_PENDING);
 
-    /**
-     * The most recent round-trip times, newest first, with at most one sample per member.
-     */
+    /** The most recent round-trip times, newest first, with at most one sample per member. */
     private final List<Sample> recent = new ArrayList<>();
 
     private record Pending(NodeId target, long lastSentNanos, int unanswered) {}

@@ -63,10 +63,10 @@ public record InstanceHostValidator(Address owner, Address here) {
 
     /** Returns why the node must not use an instance, or empty if it may. */
     public Optional<String> problem(Instance instance) {
-        boolean isHost = !allows(instance.host());
+        boolean isHost = !allowsWellFormed(instance.host());
         String host =
                 isHost ? instance.host() : instance.metadata().get(Instance.MANAGEMENT_ADDRESS);
-        if (host == null || allows(host)) {
+        if (host == null || allowsWellFormed(host)) {
             return Optional.empty();
         }
         return Optional.of(
@@ -114,9 +114,11 @@ public record InstanceHostValidator(Address owner, Address here) {
 
     /** Returns whether a text is a valid host name or IP address that the node may use. */
     public boolean allows(String host) {
-        if (!UrlParts.isHost(host)) {
-            return false;
-        }
+        return UrlParts.isHost(host) && allowsWellFormed(host);
+    }
+
+    /** Like {@link #allows}, for a host whose syntax has already been checked. */
+    private boolean allowsWellFormed(String host) {
         // Assume that both nodes share a machine only if both use loopback addresses. Equal IP
         // addresses would prove nothing, because a remote node can advertise any address.
         boolean isSameMachine = here.isLoopback() && owner.isLoopback();

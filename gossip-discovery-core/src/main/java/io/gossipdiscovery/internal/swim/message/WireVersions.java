@@ -8,9 +8,7 @@ package io.gossipdiscovery.internal.swim.message;
  * docs/reference/wire-format.md}.
  */
 public record WireVersions(int lowest, int highest) {
-    /**
-     * The range of wire format versions that this release of the library supports.
-     */
+    /** The range of wire format versions that this release of the library supports. */
     public static final WireVersions CURRENT = new WireVersions(1, 1);
 
     /**

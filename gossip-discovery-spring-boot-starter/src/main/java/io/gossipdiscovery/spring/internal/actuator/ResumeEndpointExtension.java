@@ -29,9 +29,7 @@ public abstract class ResumeEndpointExtension {
         return true;
     }
 
-    /**
-     * Applies this extension when the {@code resume} endpoint is called over HTTP.
-     */
+    /** Applies this extension when the {@code resume} endpoint is called over HTTP. */
     @EndpointWebExtension(endpoint = ResumeEndpoint.class)
     public static final class Web extends ResumeEndpointExtension {
         public Web(ResumeEndpoint endpoint, StatusOverride status) {

@@ -41,9 +41,7 @@ final class JoinGate {
 
         ReadyNodes readyNodes();
 
-        /**
-         * Returns whether seeds are configured, but none of them resolves to an IP address.
-         */
+        /** Returns whether seeds are configured, but none of them resolves to an IP address. */
         boolean areSeedsUnknown();
 
         /**

@@ -9,9 +9,7 @@ import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
-/**
- * Writes one JSON or XML document, with the same structure as the responses of a Eureka server.
- */
+/** Writes one JSON or XML document, with the same structure as the responses of a Eureka server. */
 interface DocumentWriter {
     /** Begins an object. For an element of a list, pass the name of the list. */
     void begin(String name) throws IOException, XMLStreamException;

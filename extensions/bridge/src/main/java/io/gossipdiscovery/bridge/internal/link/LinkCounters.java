@@ -21,9 +21,7 @@ public final class LinkCounters {
          * malformed.
          */
         ANSWERS_INVALID,
-        /**
-         * Incoming polls from other sites that this node has answered.
-         */
+        /** Incoming polls from other sites that this node has answered. */
         REQUESTS_ANSWERED,
         /** Incoming requests that could not be authenticated as coming from a linked site. */
         REQUESTS_DENIED,

@@ -54,9 +54,7 @@ public interface LinkNetwork {
          */
         boolean checkTimeout(long nowNanos);
 
-        /**
-         * Closes the connection. If a request is pending, its listener is not notified.
-         */
+        /** Closes the connection. If a request is pending, its listener is not notified. */
         void close();
     }
 

@@ -154,9 +154,7 @@ public final class ClientPortMonitor {
         }
     }
 
-    /**
-     * Makes a client's next probe due immediately, unless one is already queued or running.
-     */
+    /** Makes a client's next probe due immediately, unless one is already queued or running. */
     private void hurry(Target target) {
         if (target.timer != null) {
             target.timer.close();

@@ -459,9 +459,7 @@ public final class Registry {
         }
     }
 
-    /**
-     * Updates a client's lease with the result of a test connection to the client's port.
-     */
+    /** Updates a client's lease with the result of a test connection to the client's port. */
     void probed(Lease lease, TcpProbe.Result result, long nowNanos) {
         if (result == TcpProbe.Result.LOCAL_ERROR) {
             counters.add(Count.PROBE_ERRORS);

@@ -57,9 +57,7 @@ public final class ServerPorts {
         return channels;
     }
 
-    /**
-     * Opens a TCP server port for the given API, and returns the address to which it is bound.
-     */
+    /** Opens a TCP server port for the given API, and returns the address to which it is bound. */
     public static InetSocketAddress listen(
             Api api, InetSocketAddress address, EventLoop loop, Consumer<Channel> accepted) {
         return await(api, address, bind(address, loop, accepted));
