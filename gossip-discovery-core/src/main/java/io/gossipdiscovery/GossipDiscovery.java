@@ -148,10 +148,10 @@ public interface GossipDiscovery extends AutoCloseable {
     CompletableFuture<Void> joined();
 
     /**
-     * Returns a future that completes when enough peers have acknowledged this node's current
-     * instances. On timeout, the future completes normally with the count so far. It fails if this
-     * node is closed first, or while it starts again after a {@linkplain Diagnostics#failure
-     * failure}.
+     * Returns a future that completes when enough peers have confirmed that they know the instances
+     * currently registered at this node. On timeout, the future completes normally with the number
+     * of confirmations so far. The future fails if this node is closed first, or if the node is
+     * restarting after an internal {@linkplain Diagnostics#failure failure}.
      *
      * @param fraction part of the other live nodes that must confirm, 0 to 1
      */

@@ -28,9 +28,9 @@ public interface Catalog {
      * Returns the sorted names of the services that have live, {@linkplain #dead dead} or
      * {@linkplain #remote remote} instances.
      *
-     * <p>A name such as {@code orders--west} stands for the service {@code orders} in the linked
-     * cluster {@code west}. It is omitted if those instances are used only for failover, because a
-     * gateway that creates a route for each name would get two routes to the service.
+     * <p>A service that is imported from another site has the site as a suffix, as in {@code
+     * orders--west}. If it is imported only for failover, it is listed just as {@code orders}.
+     * Otherwise, a gateway that creates a route for each name would get two routes to the service.
      */
     List<String> services();
 

@@ -15,14 +15,16 @@ import java.util.Optional;
 /**
  * An instance in the catalog, and the state of its node. Immutable.
  *
- * <p>A node can also {@linkplain HeldInstances announce an instance on behalf of another process}.
- * If that process runs {@linkplain Holding#BESIDE on the same machine} as the node, {@code status}
- * and {@code isFlapping} describe the node as usual. If it runs elsewhere, they are not taken from
- * the node. The instance is then SUSPECT if the node has lost contact with it, or if the node has
- * been gone for some time.
+ * <p>Normally, {@code status} and {@code isFlapping} describe the node. There are two exceptions:
  *
- * <p>An instance of another {@link Site} is SUSPECT if that site is not connected, or if
- * {@linkplain #isOrphan no node announces the instance any more}.
+ * <ul>
+ *   <li>The node {@linkplain HeldInstances announces the instance on behalf of another process},
+ *       such as a Eureka client, rather than one that runs {@linkplain Holding#BESIDE beside it on
+ *       the same machine}. The status is then SUSPECT if the node has lost contact with that
+ *       process, or if the node has been gone for some time.
+ *   <li>The instance runs in another {@link Site}. The status is then SUSPECT if that site is not
+ *       connected, or if {@linkplain #isOrphan no node announces the instance any more}.
+ * </ul>
  *
  * @param node the node that runs the instance, or announces it on behalf of another process
  * @param status SUSPECT if that node is {@linkplain Member#isUnresponsive unresponsive}, DEAD if it

@@ -37,28 +37,32 @@ import java.util.Optional;
 @UnstableApi
 public interface HeldInstances {
     /**
-     * Announces an instance, replacing any announcement with the same key by any node. If another
-     * node has announced an equal instance, both nodes hold it.
+     * Announces an instance on behalf of another process. If an instance with the same key but
+     * different details is already announced, by this or any other node, it is replaced. Several
+     * nodes can announce an identical instance at the same time.
      *
-     * @throws IllegalArgumentException if this node would hold more than 2,560 instances or 2 MB,
-     *     or if other nodes would drop the instance because it has a loopback, link-local or
-     *     multicast address
+     * @throws IllegalArgumentException if this node would announce more than 2,560 such instances
+     *     or 2 MB, or if other nodes would drop the instance because it has a loopback, link-local
+     *     or multicast address
      * @throws IllegalStateException if this node has left or is closed
      */
     void hold(Instance instance, Holding holding);
 
     /**
      * Stops announcing the instance from this node. The instance stays listed if another node
-     * announces it too. If this node had lost contact with it, the catalogs keep it as an
-     * {@linkplain CatalogEntry#isOrphan orphan}. That applies if it was announced as {@link
-     * Holding#EXPIRED} or {@link Holding#UNREACHABLE}, or if its site is disconnected.
+     * announces it too.
+     *
+     * <p>An instance with which this node has lost contact may still be running, so it also stays
+     * listed, as an {@linkplain CatalogEntry#isOrphan orphan}. Contact counts as lost if the
+     * instance was announced as {@link Holding#EXPIRED} or {@link Holding#UNREACHABLE}, or if its
+     * site is disconnected.
      */
     void release(Instance.Key key);
 
     /**
      * Removes an instance from the catalogs of all nodes, regardless of which nodes announce it.
-     * This works even if this node does not know the instance, and others keep it only as an
-     * {@linkplain CatalogEntry#isOrphan orphan}.
+     * This also removes an {@linkplain CatalogEntry#isOrphan orphan}, which no node announces any
+     * more. The instance does not have to be in this node's own catalog.
      */
     void withdraw(Instance.Key key);
 
@@ -70,10 +74,12 @@ public interface HeldInstances {
     Optional<Instance> get(Instance.Key key);
 
     /**
-     * Announces the state of this node's link to another {@link Site}, replacing the previous
-     * state. Catalogs list the instances of that site only while some node has a link to it.
-     * Therefore, announce the link before passing the site's instances to {@link #hold}, and report
-     * LINKED only after passing all of them.
+     * Announces the state of this node's connection (link) to another {@link Site}, replacing the
+     * previous state.
+     *
+     * <p>Catalogs list the instances of a site only while some node announces a link to it. To
+     * import a site, first announce the link, then pass all of the site's instances to {@link
+     * #hold}. Only then announce the link with the state {@code LINKED}.
      *
      * @throws IllegalArgumentException if this node would have more than 64 links, or its metadata
      *     would become too large

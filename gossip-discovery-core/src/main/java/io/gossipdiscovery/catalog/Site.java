@@ -105,8 +105,9 @@ public record Site(String name, List<Link> links, List<String> services) {
     }
 
     /**
-     * Returns human-readable descriptions of the link's problems, such as "west uses another key".
-     * Each problem of a replying link node is listed once. Empty if there is none.
+     * Returns descriptions of the problems with the connection to this site, such as "west uses
+     * another key", or an empty list if there are none. The problems are reported by the local
+     * nodes that link to the site. Duplicates and the reports of unresponsive nodes are left out.
      */
     public List<String> problems() {
         List<SiteLink> reports = replying();

@@ -7,10 +7,10 @@ import io.gossipdiscovery.model.ProblemKind;
  * A problem that an operator should know about. Immutable. The wording of the texts may change in
  * any release.
  *
- * @param subject the name of the service or the site, or the address of the node that announces the
- *     problem
- * @param affectsCalls whether calls of this application are affected now. If not, the problem is a
- *     risk, or affects only others
+ * @param subject the name of the affected service or site. For a problem that a node announces, it
+ *     is the address of that node
+ * @param affectsCalls whether calls of this application are affected now. If not, the problem may
+ *     affect them later, or affects only other applications
  * @param summary one English sentence, such as "Most calls to stock fail."
  * @param detail the cause, the effect or what to do, in one or more English sentences
  * @since 0.1.0

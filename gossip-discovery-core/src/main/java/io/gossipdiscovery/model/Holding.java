@@ -3,9 +3,9 @@ package io.gossipdiscovery.model;
 import io.gossipdiscovery.annotation.UnstableApi;
 
 /**
- * What a node knows about the location and health of another process whose instance it announces (a
- * {@link HeldInstance}). If several nodes announce the same instance, the most favorable state
- * applies.
+ * The state of a {@link HeldInstance}, which is an instance that a node announces on behalf of
+ * another process. The state tells where that process runs, or why it may have failed. If several
+ * nodes announce the same instance, the healthiest state applies.
  *
  * @since 0.1.0
  */

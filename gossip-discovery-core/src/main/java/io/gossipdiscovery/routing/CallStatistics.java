@@ -28,13 +28,13 @@ public record CallStatistics(
         Optional<Outlier> outlier) {
 
     /**
-     * The finding that an instance fails or responds slowly significantly more often than the other
+     * Describes an instance that has significantly more failed or slow calls than the other
      * instances of its service.
      *
-     * @param isSlow true if most of its bad calls were slow or had no answer in time, and false if
-     *     most had a bad answer
-     * @param sinceNanos when the evidence became sufficient
-     * @param why the comparison with its siblings, as human-readable text
+     * @param isSlow true if most of those calls were slow or timed out, and false if most got an
+     *     unsuccessful response
+     * @param sinceNanos when the instance was identified as an outlier
+     * @param why a human-readable comparison with the other instances
      */
     @UnstableApi
     public record Outlier(boolean isSlow, long sinceNanos, String why) {}

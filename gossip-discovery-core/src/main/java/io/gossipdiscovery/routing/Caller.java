@@ -126,9 +126,9 @@ public final class Caller<T> {
     private double levelFraction;
 
     /**
-     * A list of instances that {@link #isEnough} accepted only in order to test whether a failing
-     * instance has recovered, or null if there is none. When {@link #choose} receives this list, it
-     * deliberately picks a failing instance.
+     * The list from which {@link #choose} should deliberately pick a failing instance, to test
+     * whether that instance has recovered. Set by {@link #isEnough} when it accepts a list only for
+     * such a test. Null if there is no such list.
      */
     private @Nullable List<T> acceptedForTrial;
 
@@ -143,8 +143,9 @@ public final class Caller<T> {
     private boolean isKeptInSite;
 
     /**
-     * A cached result of {@link #offer}: the instances, and the same instances grouped by priority.
-     * The grouping is reused if the application passes the list back unfiltered.
+     * A cached result of {@link #offer}. It also holds the instances grouped by priority level, so
+     * that they need not be grouped again if the application's routing rules leave the list
+     * unchanged.
      */
     private record Offered<T>(List<T> instances, List<PriorityLevel<T>> levels) {}
 
@@ -270,10 +271,12 @@ public final class Caller<T> {
     /**
      * Chooses an instance, and starts a call to it.
      *
-     * @param tried the instances that earlier attempts of the same request went to. They are
-     *     avoided if possible. If one of them is in a remote site, that whole site is avoided. A
-     *     retry moves from the local site to a standby instance only if other calls are already
-     *     failing over
+     * <p>A retry avoids the instances that were already tried, if possible. If one of them is in a
+     * remote site, it avoids that whole site. A retry does not start a failover: it moves from a
+     * local instance to a standby, such as an instance in another site, only if other calls are
+     * already failing over.
+     *
+     * @param tried the instances to which earlier attempts of the same request went
      * @return the call, or empty if no instance is available, which is recorded as a failed call
      */
     public synchronized Optional<Call<T>> pick(Collection<Target> tried, long nowNanos) {
@@ -294,9 +297,11 @@ public final class Caller<T> {
     }
 
     /**
-     * Returns the instances that {@code offer} selects. The application can filter them with its
-     * own routing rules, for example by API version, and then pass the result to {@link #isEnough}
-     * and {@link #choose}. The same list object is returned until its contents change.
+     * Returns the instances to consider for a call. The application can filter them with its own
+     * routing rules, for example by API version, and then pass the result to {@link #isEnough} and
+     * {@link #choose}. The same list object is returned until its contents change.
+     *
+     * @param offer which instances to include, for example only the preferred ones
      */
     public synchronized List<T> offer(Offer offer, long nowNanos) {
         long version = ejections.version(nowNanos);
@@ -345,13 +350,13 @@ public final class Caller<T> {
     }
 
     /**
-     * Returns whether the given instances are enough to take the call. The list is the result of
-     * {@link #offer}, filtered by the application's routing rules.
+     * Returns whether enough healthy instances are left after the application's routing rules have
+     * filtered the result of {@link #offer}.
      *
-     * <p>If the result is true, pass the same list object to {@link #choose}. Otherwise, try again
-     * with an offer that includes more instances, such as {@link Offer#CONNECTABLE} after {@link
-     * Offer#PREFERRED}. A list of failing instances is occasionally accepted to test whether they
-     * have recovered.
+     * <p>If the result is true, pass the same list object to {@link #choose}. Otherwise, call
+     * {@code offer} again and ask for more instances, for example with {@link Offer#CONNECTABLE}
+     * instead of {@link Offer#PREFERRED}. A list of failing instances is occasionally accepted to
+     * test whether they have recovered.
      */
     public synchronized boolean isEnough(List<T> left, Collection<Target> tried, long nowNanos) {
         int wanted = Math.min(needed, left.size());
@@ -367,10 +372,10 @@ public final class Caller<T> {
                 hasFailing |= health == 0;
             }
         }
-        // Failing instances need an occasional trial call to show whether they have recovered. If
-        // one is overdue, return true although too few of the given instances are healthy.
-        // Otherwise, the application would apply its routing rules to a wider set of instances, and
-        // might never select a failing one.
+        // Failing instances need an occasional trial call to show whether they have recovered. If a
+        // trial is overdue, accept this list although it has too few healthy instances. Rejecting
+        // it would make the application choose from a longer list, from which it might never pick a
+        // failing instance.
         if (good < wanted && hasFailing && tried.isEmpty() && trials.isOverdue()) {
             acceptedForTrial = left;
             return true;
@@ -443,9 +448,9 @@ public final class Caller<T> {
         }
         PriorityLevel<T> drawn = levels.get(TrafficSplit.draw(shares, fraction));
         PriorityLevel<T> substitute = TrafficSplit.substitute(levels, drawn, nowNanos);
-        // An instance in another zone or priority level may already be busy with its usual callers.
-        // Divert the call to it only if it has spare capacity. Otherwise, the call stays in its
-        // original zone or level.
+        // Divert the call from its usual group of instances, for example to another zone, only if
+        // the chosen instance has spare capacity. That instance may already be busy with its own
+        // callers.
         PriorityLevel<T> own = drawn.isZone ? levels.get(0) : drawn;
         if (substitute != own) {
             Member<T> other = chooseIn(substitute, tried, nowNanos);
@@ -480,14 +485,14 @@ public final class Caller<T> {
     }
 
     /**
-     * Returns the priority levels that a retry may use, leaving out the sites in which the call has
-     * already failed.
+     * Steers a retry away from the sites in which the call has already failed, and returns the
+     * priority levels that remain.
      *
-     * <p>A remote site is left out after one failed attempt. A level of the local site is left out
-     * only if all its instances have been tried, and there are so few instances that some calls
-     * already go to other sites.
+     * <p>One failed attempt rules out a remote site. Local instances that have been tried are ruled
+     * out only if the service has too few instances, and no untried one has the same priority
+     * level.
      *
-     * <p>If no level better than {@link Priority#LAST_RESORT} would remain, nothing is left out.
+     * <p>Returns all levels if none would remain that is better than {@link Priority#LAST_RESORT}.
      */
     private List<PriorityLevel<T>> withoutTriedSites(
             List<PriorityLevel<T>> levels, Collection<Target> tried) {
@@ -633,9 +638,10 @@ public final class Caller<T> {
     }
 
     /**
-     * Returns the connection checks that should start now, each of them only once. Call this method
-     * after every pick and after every completed call. Without checks, an instance that could not
-     * be reached stays excluded for the full {@link #ejectionTime}.
+     * Returns the connection checks that should start now. A check tests whether an instance
+     * accepts connections, and is never returned twice. Call this method after every pick and after
+     * every completed call. Without checks, an instance that could not be reached stays excluded
+     * for the full {@link #ejectionTime}.
      */
     public synchronized List<Check> startChecks(long nowNanos) {
         return ejections.startChecks(nowNanos);

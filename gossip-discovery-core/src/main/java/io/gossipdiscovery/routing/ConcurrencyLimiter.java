@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
  */
 final class ConcurrencyLimiter {
     /**
-     * A call whose end is never reported stops counting as running after this many seconds. If
-     * calls usually take longer than a second, the timeout is their usual duration multiplied by
-     * this number.
+     * The timeout in seconds after which a call stops counting as running, in case its end is never
+     * reported. If calls usually take longer than a second, the timeout grows in proportion. For
+     * example, it triples for calls that usually take three seconds.
      */
     private static final int EXPIRY_SECONDS = 10;
 
@@ -40,9 +40,9 @@ final class ConcurrencyLimiter {
     private static final double STEP = 0.05;
 
     /**
-     * The lowest value to which the concurrency limit can fall. At zero or below, no calls are
-     * redirected to the instance from other instances. Letting the limit fall further would only
-     * delay its recovery after an overload.
+     * The lower bound of the concurrency limit. No calls are redirected to an instance while its
+     * limit is zero or less. The bound is slightly negative, so an overloaded instance must give a
+     * number of fast responses before it gets redirected calls again.
      */
     private static final double MIN_LIMIT = -1;
 
@@ -54,10 +54,9 @@ final class ConcurrencyLimiter {
     private static final double TOO_QUICK_FACTOR = 0.25;
 
     /**
-     * An instance counts as suspiciously fast only if its typical call duration is below this
-     * fraction of the typical duration of comparable instances. This condition applies in addition
-     * to {@link #TOO_QUICK_FACTOR}. The typical duration is the geometric mean, because a few very
-     * long calls would distort the average.
+     * The second threshold for detecting an instance that answers too fast to be doing the work. It
+     * is applied together with {@link #TOO_QUICK_FACTOR}, but compares the geometric means of the
+     * call durations. Unlike averages, these are hardly distorted by a few very long calls.
      */
     private static final double TYPICAL_FACTOR = 0.75;
 
@@ -144,10 +143,9 @@ final class ConcurrencyLimiter {
 
     /** Returns whether the instance has capacity for a call beyond its round robin share. */
     boolean canTakeOver(long nowNanos) {
-        // Give no extra calls to an instance that answers much faster than comparable instances,
-        // because it may not be doing the work. A few very long calls can inflate the average call
-        // duration and make a healthy instance look too fast. Therefore, also compare the geometric
-        // means of the durations, which such calls affect less.
+        // Do not redirect calls to an instance that answers much faster than the others, because it
+        // may not be doing the work. Compare the geometric means of the call durations as well as
+        // the averages, because a few very long calls can distort an average.
         boolean isTooQuick =
                 successes > 0
                         && averageNanos < TOO_QUICK_FACTOR * group.usualNanos()
@@ -156,9 +154,9 @@ final class ConcurrencyLimiter {
     }
 
     /**
-     * Returns whether the instance has capacity for a call that is redirected from another priority
-     * level. An idle instance always qualifies unless it was recently overloaded, because without
-     * any calls its concurrency limit could never rise again.
+     * Returns whether the instance has capacity for a call that fails over to it. An idle instance
+     * accepts the call regardless of its concurrency limit, unless it was recently overloaded. It
+     * needs such calls, because the limit cannot rise again without any.
      */
     boolean canStandIn(long nowNanos) {
         boolean isRested =

@@ -3,10 +3,12 @@ package io.gossipdiscovery.routing;
 import io.gossipdiscovery.annotation.UnstableApi;
 
 /**
- * The state of an instance to which a caller cannot connect. Immutable.
+ * Describes why and since when an instance is ejected, meaning that a caller excludes it from load
+ * balancing because it cannot connect to it. Immutable.
  *
  * @param failure how the latest connection failed
- * @param failures number of connections that have failed since the ejection began, including checks
+ * @param failures number of connections that have failed since the ejection began, including test
+ *     connections
  * @param sinceNanos when the ejection began
  * @param lastNanos when the latest connection failed
  * @since 0.1.0

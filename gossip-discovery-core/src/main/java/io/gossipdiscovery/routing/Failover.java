@@ -19,10 +19,10 @@ import java.util.stream.Collectors;
  * Describes how the calls to a service are divided between the local site and other sites during a
  * failover. Immutable.
  *
- * <p>If this site has no instance to call, the first other site that has some gets the calls. If it
- * has fewer than the service {@linkplain Site#MIN_INSTANCES needs}, one instance of another site
- * stands in for each missing one. For example, if one of six needed instances is running, it gets a
- * sixth of the calls.
+ * <p>If the local site has no instance to call, the calls go to the first other site that has
+ * instances. If the local site has fewer instances than the service {@linkplain Site#MIN_INSTANCES
+ * needs}, other sites take over the share of the missing ones. For example, if six instances are
+ * needed and one is running, five sixths of the calls go to other sites.
  *
  * @param here number of instances of this site that get calls
  * @param needed the minimum number of local instances that the service declares, or 1 by default
@@ -69,9 +69,11 @@ public record Failover(int here, int needed, Map<String, Double> shares) {
 
     /**
      * Selects the instances for a client that ignores priorities and spreads calls evenly over a
-     * list. The result contains the highest-priority instances, plus standby instances if there are
-     * too few. A plain list cannot give a site a reduced share of the calls. A site whose weight
-     * has been lowered is therefore included only if there is no better site.
+     * list. The result contains the highest-priority instances. If there are too few, standby
+     * instances, such as those in other sites, are added.
+     *
+     * <p>An operator can lower a site's weight to send it fewer calls, but a plain list cannot
+     * express that. Such a site is therefore left out if a site with a higher weight is available.
      */
     static <E> List<E> select(
             List<E> all,
@@ -96,9 +98,9 @@ public record Failover(int here, int needed, Map<String, Double> shares) {
         }
         List<E> called = new ArrayList<>(levels.get(0));
         if (!candidate.apply(called.get(0)).site().isEmpty()) {
-            // All calls go to another site. Its ingress proxy may be listed several times, to give
-            // it more weight than a local instance. The list contains no local instance, so remove
-            // the duplicates.
+            // All calls go to another site, so list each address only once. That site's ingress
+            // proxy may appear several times, but the repetition only serves to weight it against
+            // local instances, and none of those are called.
             Set<Target> seen = new HashSet<>();
             called.removeIf(it -> !seen.add(target.apply(it)));
             return called;

@@ -3,12 +3,13 @@ package io.gossipdiscovery.routing;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Rates the health of an instance from 0 to 1, which determines how a caller splits calls among
- * priorities. It is an absolute measure, whereas {@link OutlierDetector} compares an instance with
- * the service's other instances. Not thread-safe.
+ * Rates the health of an instance from 0 to 1. If the preferred instances have low scores, calls
+ * move to instances of lower priority, such as those in another site. The score is an absolute
+ * measure, whereas {@link OutlierDetector} compares an instance with the service's other instances.
+ * Not thread-safe.
  *
  * <p>The score drops to 0 if most calls fail. It recovers gradually (slow start), so that a cold
- * JVM does not get all calls at once, and more slowly after each relapse.
+ * JVM does not get all calls at once. Each time the instance fails again, the recovery is slower.
  */
 final class HealthScore {
     /** The failure rate is a moving average over about this many calls. */
@@ -21,10 +22,9 @@ final class HealthScore {
     static final double RECOVERED_RATE = 0.25;
 
     /**
-     * The maximum amount by which the decline rate of a failover target may exceed that of the
-     * original instances. The decline rate is the fraction of calls that are answered but not
-     * served, for example with HTTP 404. The limit prevents a failover to instances that cannot
-     * handle the requests.
+     * Prevents a failover to instances that answer calls without serving them, for example with
+     * HTTP 404. The fraction of such calls is the decline rate. The rate of the failover instances
+     * may exceed that of the original instances by at most this amount.
      */
     static final double MAX_EXTRA_DECLINE_RATE = 0.5;
 
@@ -93,13 +93,13 @@ final class HealthScore {
     }
 
     /**
-     * Updates the failure rate with the outcome of a call. After a long series of failures across
-     * the site's instances, one failure is enough to mark this instance as failing. Otherwise, each
-     * instance would have to fail several times, and a large site would take much longer to fail
-     * over than a small one.
+     * Updates the failure rate with the outcome of a call. If many calls in a row have failed in
+     * this instance's site, a single failure marks the instance as failing. This lets calls fail
+     * over from a large site without waiting for each of its instances to fail several times.
      *
-     * @param faultsInARow the number of consecutive failed calls across the instance's {@link
-     *     SiblingBaseline group}, including this call, or 0 if this call did not fail
+     * @param faultsInARow the number of consecutive failed calls to instances with the {@linkplain
+     *     SiblingBaseline same site and API version}, including this call, or 0 if this call did
+     *     not fail
      */
     void add(long faultsInARow, long nowNanos) {
         failureRate += ((faultsInARow > 0 ? 1 : 0) - failureRate) / WINDOW;

@@ -36,8 +36,9 @@ final class InstanceRecord {
     int roundRobinCounter;
 
     /**
-     * Whether the next call to this instance's {@link PriorityLevel} (group of instances) goes to a
-     * random instance of the group instead of the next one in round robin order.
+     * Whether the round robin picks a random instance for the next call. Like {@link
+     * #roundRobinCounter}, this flag applies to a whole {@link PriorityLevel} (group of instances),
+     * and is stored in the record of the group's first instance.
      */
     boolean picksRandomlyNext;
 
@@ -160,8 +161,8 @@ final class InstanceRecord {
     }
 
     /**
-     * Explains why the instance is no longer an outlier. It has not necessarily recovered, because
-     * the other instances may have stopped or become just as bad.
+     * Explains why the instance is no longer an outlier. Either it now answers like the other
+     * instances, or it still fails but no other instance does better.
      */
     String whyNoOutlier() {
         int failures = Integer.bitCount(failedBits & ~declinedBits);

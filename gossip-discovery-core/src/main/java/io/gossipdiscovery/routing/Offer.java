@@ -6,20 +6,20 @@ import io.gossipdiscovery.annotation.UnstableApi;
  * Selects which instances a {@link Caller} passes to the application's own routing rules, such as a
  * filter by API version.
  *
- * <p>The constants are tried in order, from the narrowest list of instances to the widest. The
- * rules get the next list only if they select no usable instance from the previous one. A rule that
- * merely prefers some instances, such as those in its own zone, therefore does not pick one to
- * which the caller cannot connect. A rule that requires certain instances still gets to see all of
- * them.
+ * <p>The rules are first applied to the {@link #PREFERRED} instances. If that yields no usable
+ * instance, they are applied to the {@link #CONNECTABLE} instances, and finally to {@link #ALL}. As
+ * a result, a preference for the local zone does not select an unreachable instance while another
+ * zone has a healthy one. A filter that requires a certain version can still find it among all
+ * instances.
  *
  * @since 0.1.0
  */
 @UnstableApi
 public enum Offer {
     /**
-     * The best instances to which the caller can connect: those of the highest priority,
-     * supplemented with standby instances if there are too few. This list suits a load balancer
-     * that is unaware of priorities.
+     * The highest-priority instances to which the caller can connect. If there are too few, standby
+     * instances, such as those in other sites, are added. This list suits a load balancer that
+     * treats all instances equally.
      */
     PREFERRED,
     /**

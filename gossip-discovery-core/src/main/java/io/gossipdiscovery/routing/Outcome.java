@@ -12,9 +12,9 @@ public enum Outcome {
     /** The instance has done the work, as with HTTP status 2xx. */
     SUCCESS,
     /**
-     * The instance has answered without doing the work, as with HTTP status 302 or 404. That counts
-     * against it only if it does so more often than the service's other instances, and never causes
-     * a failover.
+     * The instance has answered without doing the work, as with HTTP status 302 or 404. An instance
+     * is penalized only if it declines more often than the service's other instances. This outcome
+     * never causes a failover.
      */
     DECLINED,
     /** The instance limits the rate of calls, as with HTTP status 429. It causes no failover. */

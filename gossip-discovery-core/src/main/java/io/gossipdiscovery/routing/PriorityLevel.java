@@ -30,12 +30,12 @@ final class PriorityLevel<T> {
     private static final int MAX_ASKED = 5;
 
     /**
-     * After a call was redirected to a better instance, this is the probability that the next
-     * instance is picked at random instead of by round robin.
+     * The probability of picking the next instance at random instead of by round robin. It applies
+     * each time a call is redirected away from an instance that looks faulty or busy.
      *
-     * <p>Suppose that an application alternates between a POST and a GET that returns 404. With two
-     * instances, strict round robin sends every GET to the same one, which then looks faulty. An
-     * occasional random pick breaks that pattern without favoring any instance.
+     * <p>Round robin itself can make an instance look faulty. Suppose that an application
+     * alternates between a POST that succeeds and a GET that returns 404. With two instances, the
+     * same instance gets every GET. An occasional random pick breaks that pattern.
      */
     private static final double RANDOM_PICK_CHANCE = 0.5;
 
@@ -144,10 +144,14 @@ final class PriorityLevel<T> {
     }
 
     /**
-     * Returns how many fully healthy instances this level is equivalent to. This is the sum of the
-     * instances' health scores (0 to 1 each), but at most {@code limit} times the best score.
-     * Without that bound, twenty recovering instances with a score of 0.05 would count as one
-     * healthy instance, and could get all their traffic back at once.
+     * Returns how many fully healthy instances this priority level is equivalent to, by adding up
+     * the instances' health scores (0 to 1 each).
+     *
+     * <p>Many barely recovered instances must not add up to a healthy level, or they would get all
+     * their traffic back at once. The sum is therefore capped at the best score multiplied by
+     * {@code limit}.
+     *
+     * @param limit the number of healthy instances that the service needs
      */
     double health(int limit, long nowNanos) {
         if (limit == 1 && members.get(0).record.health.at(nowNanos) == 1) {
@@ -165,8 +169,9 @@ final class PriorityLevel<T> {
     }
 
     /**
-     * Returns the members without duplicates. A weighted instance is listed several times, but must
-     * count only once towards the number of needed instances.
+     * Returns the instances of this priority level without duplicates. An instance may be listed
+     * several times to give it more calls, but it counts only once when checking whether there are
+     * enough instances.
      */
     private List<Member<T>> distinct() {
         if (distinct == null) {
@@ -186,10 +191,10 @@ final class PriorityLevel<T> {
     }
 
     /**
-     * Returns whether this priority level declines a far larger share of its requests than {@code
-     * other}. To decline a request is to answer without doing the work, as when an ingress returns
-     * 404 because it lacks the route. Such answers do not count as failures, but they show that
-     * this level cannot take over the calls of {@code other}.
+     * Returns whether these instances decline a far larger share of their requests than the
+     * instances of {@code other}. If so, they cannot take over the calls of {@code other}. A
+     * request is declined if it is answered but not served, as when a proxy without a matching
+     * route returns 404.
      */
     boolean declinesMoreThan(PriorityLevel<?> other) {
         return declineRate() > other.declineRate() + HealthScore.MAX_EXTRA_DECLINE_RATE;

@@ -83,10 +83,10 @@ final class RecentCalls {
     }
 
     /**
-     * Returns whether more than half of the recent calls have failed. Calls are counted backwards
-     * from the latest one, until they cover at least {@link #FAILING_NANOS} and include at least
-     * {@link #MIN_FAILURES} failures. Returns false if there are not enough calls for that, or if
-     * the service has recovered or is idle.
+     * Returns whether more than half of the recent calls have failed. To rule out a brief glitch,
+     * the calls must span at least {@link #FAILING_NANOS} and include at least {@link
+     * #MIN_FAILURES} failures. Returns false if the service has recovered or is no longer being
+     * called.
      */
     synchronized boolean areFailing(long nowNanos) {
         if (seconds.isEmpty() || haveRecovered()) {

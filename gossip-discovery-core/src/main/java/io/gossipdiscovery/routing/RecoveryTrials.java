@@ -33,8 +33,8 @@ final class RecoveryTrials {
     private final DoubleSupplier random;
 
     /**
-     * The number of calls until a failing instance is next tested with a trial call. It is 0 if the
-     * current call should be that trial, and -1 if an earlier call should have been.
+     * Counts down the calls until the next trial call, which tests whether a failing instance has
+     * recovered. A value of 0 means that the trial is due now, and -1 that it is overdue.
      */
     private int callsUntilTrial;
 
@@ -58,9 +58,8 @@ final class RecoveryTrials {
     }
 
     /**
-     * Returns whether a trial call, which tests if a failing instance has recovered, is overdue.
-     * That happens if a trial was due on an earlier call, but no failing instance was eligible for
-     * that call.
+     * Returns whether an earlier call should have been a trial, but no trial has started since. A
+     * trial is a call that is sent to a failing instance to test whether it has recovered.
      */
     boolean isOverdue() {
         return callsUntilTrial < 0;
@@ -68,8 +67,8 @@ final class RecoveryTrials {
 
     /**
      * Returns a failing instance that should get the next call as a test of its recovery, or null
-     * if no trial is due. Only priority levels that would get calls if they were healthy are
-     * considered.
+     * if no trial is due. A fallback instance is not tested while enough preferred instances are
+     * healthy, because it would get no calls anyway.
      */
     <T> @Nullable Member<T> start(
             List<PriorityLevel<T>> levels, double[] shares, int needed, long nowNanos) {

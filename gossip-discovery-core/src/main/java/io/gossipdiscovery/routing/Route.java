@@ -27,8 +27,8 @@ public final class Route {
     private final int needed;
 
     /**
-     * Maps each instance of the service to the explanation to show if the route leaves it out.
-     * Instances that currently get calls have an entry too.
+     * The reason to display for each instance if it gets no calls. The map covers all instances of
+     * the service, because a caller may skip even those that the route has selected.
      */
     private final Map<CatalogEntry, Reason> reasons;
 
@@ -226,8 +226,8 @@ public final class Route {
     }
 
     /**
-     * Maps each {@linkplain Catalog#remote instance in another site} that gets no calls to the
-     * reason. These instances are not included in {@link #leftOut}.
+     * Returns the {@linkplain Catalog#remote instances in other sites} that get no calls, each with
+     * the reason. These instances are not included in {@link #leftOut}.
      */
     @UnstableApi
     public Map<CatalogEntry, Reason> remoteLeftOut() {

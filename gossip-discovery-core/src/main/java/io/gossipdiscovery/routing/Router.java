@@ -174,11 +174,10 @@ public final class Router {
         List<Candidate<CatalogEntry>> candidates = new ArrayList<>();
         for (CatalogEntry entry : here) {
             Reason reason = reasons.get(entry);
-            // A suspect or dead instance whose port still answers is probably running. Give all
-            // such instances the rank of a suspect instance, so that they share the calls.
-            // Instances of another site keep their rank, because they all become suspect at once.
-            // If they were promoted too, the first one to pass its port check would briefly get all
-            // calls.
+            // A dead instance whose port still answers is probably running. Give it the same
+            // priority as a suspect instance, so that they share the calls. Do not raise the
+            // priority of another site's instances in this way. They all become suspect at once, so
+            // the first one to pass its port check would briefly get all calls.
             boolean sharesCalls = entry.site().isEmpty() && isAnswering(entry, reason, checks);
             add(candidates, entry, sharesCalls ? Reason.SUSPECT : reason, "");
         }
@@ -202,8 +201,8 @@ public final class Router {
      * otherwise be overloaded. An instance is doubtful if it is flapping, or if it is suspect or
      * dead but its port still answers.
      *
-     * <p>If no instance is healthy, this applies only to the flapping ones. Suspect and dead
-     * instances then do not keep calls from failing over to another site.
+     * <p>If there is no healthy instance at all, suspect and dead instances are left as they are,
+     * so that calls can fail over to another site.
      */
     private static void applyPanicThreshold(
             List<CatalogEntry> entries,
@@ -232,8 +231,9 @@ public final class Router {
     }
 
     /**
-     * Returns the condition that may keep an instance from getting calls, for example that it is
-     * draining. Returns {@link Reason#STANDBY} if nothing is wrong with the instance.
+     * Returns the reason to report if the instance gets no calls, for example that it is draining.
+     * For a healthy instance, that is {@link Reason#STANDBY}, because it is left out only when it
+     * is not needed.
      */
     private Reason reason(CatalogEntry entry, Map<Instance, PortStatus> checks) {
         if (!filter.test(entry.instance())) {
@@ -266,11 +266,10 @@ public final class Router {
             @Nullable Reason reason,
             String site) {
         Priority priority = site.isEmpty() ? Priority.HEALTHY : Priority.STANDBY;
-        // The load balancer resets an instance's statistics when the instance's process changes.
-        // Normally, the node id identifies that process. That does not work if a node, such as a
-        // bridge, announces the instance for another process, because a different node can take
-        // over while the process keeps running. In that case, use the version number of the
-        // announcement.
+        // The load balancer needs a value that changes when the instance restarts, so that it can
+        // reset the call statistics. Normally, that is the node id. But an instance that is
+        // announced by a bridge, for example, can move to another node without restarting. For such
+        // an instance, use the version number of its announcement (the claim).
         Object process = entry.hold().<Object>map(CatalogEntry.Hold::claim).orElse(entry.node());
         Candidate<CatalogEntry> candidate =
                 Candidate.of(entry, priority).withSite(site).withProcess(process);

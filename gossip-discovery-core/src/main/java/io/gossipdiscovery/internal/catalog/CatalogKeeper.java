@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Maintains the catalog of one node. A failure of discovery alone never removes an instance: if no
- * live node announces it any more, it stays in the catalog with the lowest priority until {@link
- * PortChecks} shows that it has stopped.
+ * Maintains the catalog of one node. An instance may still be running after the node that announced
+ * it has failed. It therefore stays in the catalog as a last resort until {@link PortChecks} shows
+ * that it has stopped.
  *
  * <p>This class has no clock, does no I/O and is not thread-safe.
  */
@@ -23,10 +23,9 @@ public final class CatalogKeeper {
     private final PortChecks checks = new PortChecks();
 
     /**
-     * The time at which each departure of a node was noticed. A departure is tracked only if the
-     * node had links to other sites or announced instances on behalf of other processes. After
-     * {@link MemberCatalog#ORPHAN_TIME}, the instances that it announced are marked as suspect, and
-     * the map entry is removed.
+     * When this node noticed that another node, such as a bridge, had stopped and left instances or
+     * site links behind in the catalog. After {@link MemberCatalog#ORPHAN_TIME}, those instances
+     * are marked as suspect and the map entry is removed.
      */
     private final Map<MemberCatalog.HolderEnd, Long> endedNanos = new HashMap<>();
 

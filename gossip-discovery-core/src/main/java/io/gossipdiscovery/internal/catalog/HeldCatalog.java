@@ -29,13 +29,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The part of the catalog with the instances that members announce on behalf of other processes
- * ("held" instances), and with the members' links to other sites. Immutable.
+ * The part of the catalog that contains held instances, which members announce on behalf of other
+ * processes. It also contains the members' links to other sites. Immutable.
  *
- * <p>If several members announce the same instance, the announcement with the highest version
- * number ("claim") is listed. If the announcing member goes away, the instance is kept as an
- * "orphan" until a live member announces or withdraws the same key. The links of that member are
- * kept for as long as its orphans, and at least for {@link MemberCatalog#ORPHAN_TIME}.
+ * <p>Each announcement has a version number, called its claim. If several members announce the same
+ * instance, the highest claim wins.
+ *
+ * <p>When a member goes away, its held instances stay in the catalog as "orphans" until a live
+ * member announces or withdraws them. Its links stay until those orphans are gone and {@link
+ * MemberCatalog#ORPHAN_TIME} has passed.
  */
 final class HeldCatalog {
     static final HeldCatalog EMPTY = new HeldCatalog(Map.of(), List.of(), List.of(), 0, null);
@@ -83,8 +85,8 @@ final class HeldCatalog {
      *
      * @param end the event that ended the announcement, such as the node's death, or null if the
      *     node still announces the instance
-     * @param isOld whether the instance has been marked as suspect because the announcement has
-     *     ended, for example after the grace period that follows the node's death
+     * @param isOld whether the announcement has ended and is no longer trusted, which makes the
+     *     instance suspect. If the node dies, this becomes true after a grace period
      */
     private record Copy(
             NodeId holder,
@@ -185,13 +187,12 @@ final class HeldCatalog {
     }
 
     /**
-     * Selects which links of departed nodes stay in the catalog. They are kept because the catalog
-     * lists another site's instances only while it has a link to that site.
+     * Returns the site links that must stay in the catalog although their nodes have died or left.
+     * Without any link to a site, the catalog would stop listing that site's instances.
      *
-     * <p>A link is dropped once its node has restarted and announces it again. Among the links
-     * whose nodes have been gone for {@link MemberCatalog#ORPHAN_TIME}, only the latest one to each
-     * site is kept. That link is dropped too once the catalog has no {@linkplain
-     * CatalogEntry#isOrphan orphaned} instances of the site.
+     * <p>Each link is kept for {@link MemberCatalog#ORPHAN_TIME}, unless its node restarts and
+     * announces it again. After that time, one link per site is kept for as long as the site has
+     * {@linkplain CatalogEntry#isOrphan orphaned} instances.
      */
     private List<EndedLink> stillNeeded(List<EndedLink> ended, List<Site.Link> live) {
         List<EndedLink> needed = new ArrayList<>();
@@ -226,11 +227,11 @@ final class HeldCatalog {
     }
 
     /**
-     * Returns the catalog that results from a change of some members, or {@code this} if the change
-     * does not affect it.
+     * Returns a catalog that reflects a change to the member list, or {@code this} if the change
+     * does not affect the catalog.
      *
-     * @param old the earlier state of the members that have changed or are forgotten
-     * @param changed the state of the members that have changed or are new
+     * @param old the previous state of the members that were changed or removed
+     * @param changed the new state of the members that were changed or added
      * @param nextSeed the random seed with which {@link SiteCatalog} shuffles the instances of
      *     other sites
      */
@@ -255,11 +256,10 @@ final class HeldCatalog {
         for (Member it : holders.values()) {
             MemberCatalog.HolderEnd end = new MemberCatalog.HolderEnd(it);
             if (speaking.contains(it.id())) {
-                // A member may stop announcing an instance merely because it cannot reach it. Such
-                // an instance may still be running, so keep it as an orphan: an entry that stays in
-                // the catalog although its member no longer announces it. The HeldCatalog
-                // constructor discards this entry if the member does still announce the instance,
-                // or has explicitly withdrawn it.
+                // If the member has lost contact with an instance, the instance may still be
+                // running. Add it as an orphan, so that it stays in the catalog when the member
+                // stops announcing it. The constructor discards the orphan if the instance is still
+                // announced or was explicitly withdrawn.
                 it.held().stream()
                         .filter(held -> isDoubted(held, next.getOrDefault(it.id(), it)))
                         .forEach(held -> nextOrphans.add(Copy.orphan(held, end, true)));
@@ -272,9 +272,10 @@ final class HeldCatalog {
     }
 
     /**
-     * Returns whether the member that announces an instance for another process has lost contact
-     * with that process. The member's own network may be at fault, so if it stops announcing such
-     * an instance, every node keeps the instance and checks its port.
+     * Returns whether a member, such as a bridge, has lost contact with an instance that it
+     * announces. The instance may still be running, because the member's own network could be at
+     * fault. Every node therefore keeps the instance and checks its port, even after the member
+     * stops announcing it.
      */
     private static boolean isDoubted(HeldInstance held, Member holder) {
         Optional<String> site = held.instance().site();
@@ -317,11 +318,10 @@ final class HeldCatalog {
     }
 
     /**
-     * Removes obsolete {@linkplain CatalogEntry#isOrphan orphans}, which are instances that no node
-     * announces any more. An orphan is obsolete if a member now uses its host and port. An orphan
-     * that is already marked as suspect is also obsolete if a member has {@linkplain #isSuccessor
-     * taken over} from the node that announced it. That member would announce the instance if it
-     * still existed.
+     * Removes the {@linkplain CatalogEntry#isOrphan orphans} (instances that no node announces any
+     * more) that have evidently stopped. An orphan is removed if a member now uses its host and
+     * port. A suspect orphan is also removed if its former node has a {@linkplain #isSuccessor
+     * successor}, because the successor would announce the instance if it were still running.
      */
     HeldCatalog withoutReplacedOrphans(List<Member> changed, List<Member> all) {
         if (orphans.isEmpty()) {
@@ -350,12 +350,12 @@ final class HeldCatalog {
     }
 
     /**
-     * Returns whether {@code member} has taken over from the departed node that announced {@code
-     * orphan}. A successor would announce the instance if it still existed, so the orphan can be
-     * removed.
+     * Returns whether {@code member} has replaced a stopped node, so that an instance which that
+     * node left in the catalog ({@code orphan}) can be removed. If the instance still exists, the
+     * replacement announces it again.
      *
-     * <p>A restarted Eureka bridge is not a successor, because it does not know a running client
-     * until that client's next heartbeat.
+     * <p>A restarted Eureka bridge does not count as a replacement, because it learns of a running
+     * client only from that client's next heartbeat.
      */
     private static boolean isSuccessor(Member member, Copy orphan) {
         Member ended = Objects.requireNonNull(orphan.end).holder;
@@ -366,10 +366,11 @@ final class HeldCatalog {
         if (site.isEmpty()) {
             return isRestart && orphan.isBeside();
         }
-        // The instance was imported from another site, so the member has taken over if it has a
-        // working link to that site. If it has no link to that site at all, the site may have been
-        // removed from the configuration. The member has then taken over if it is the departed node
-        // after a restart, or if it links to one of that node's other sites.
+        // The orphan was imported from another site. A member with a working link to that site now
+        // imports its instances, and is therefore a successor. If the member has no link to that
+        // site, the link may have been removed from the configuration. In that case, the member is
+        // a successor if it is the departed node after a restart, or if both nodes have a linked
+        // site in common.
         return stateOfLink(member, site.get())
                 .map(it -> it == SiteLink.State.LINKED || it == SiteLink.State.EXPORT_ONLY)
                 .orElseGet(
@@ -408,9 +409,9 @@ final class HeldCatalog {
     }
 
     /**
-     * Returns the recent deaths, departures and restarts of nodes whose announced instances or site
-     * links are still in the catalog. Each is included until {@link MemberCatalog#ORPHAN_TIME} has
-     * passed and the node's instances have been marked as suspect.
+     * Returns the stopped nodes that have left instances or site links behind in this catalog. A
+     * node is no longer included once its grace period, {@link MemberCatalog#ORPHAN_TIME}, has
+     * ended.
      */
     List<MemberCatalog.HolderEnd> ends() {
         return Stream.concat(

@@ -119,8 +119,8 @@ public final class HeldInstanceClaims {
     }
 
     /**
-     * Publishes a tombstone that removes the instance from the catalogs of all nodes. This works
-     * even if this node does not know the instance.
+     * Marks the instance as withdrawn, which removes it from the catalogs of all nodes. This works
+     * even if this node does not know the instance. Returns whether anything changed.
      */
     public boolean withdraw(Instance.Key key, MemberCatalog catalog, NodeId self, long nowNanos) {
         HeldInstance best = byKey.get(key);

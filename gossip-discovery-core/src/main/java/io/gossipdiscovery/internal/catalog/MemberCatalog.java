@@ -50,15 +50,16 @@ public final class MemberCatalog implements Catalog {
     public static final Duration ORPHAN_TIME = Duration.ofMinutes(2);
 
     /**
-     * The maximum number of instances of dead nodes that the catalog keeps. The same limit applies
-     * separately to {@linkplain CatalogEntry#isOrphan orphans}. Further instances are dropped.
+     * The maximum number of instances of dead nodes that the catalog keeps. It keeps up to the same
+     * number of {@linkplain CatalogEntry#isOrphan orphans}, which are instances that a node such as
+     * a bridge used to announce for other processes. Further instances are dropped.
      */
     static final int MAX_KEPT = 16_384;
 
     /**
-     * Records that a node died, left or restarted while it was announcing instances on behalf of
-     * other processes, as a bridge does. It identifies the instances to mark as suspect once {@link
-     * #ORPHAN_TIME} has passed.
+     * The departure of a node, such as a bridge, that was announcing instances on behalf of other
+     * processes. The node has died, left or restarted. The instances that it leaves behind are
+     * marked as suspect after {@link #ORPHAN_TIME}.
      */
     public static final class HolderEnd {
         /** The last known state of the node before it went away. */
@@ -205,9 +206,9 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Computes the instances of dead nodes after a membership change, by service name. A member's
-     * instances are added when it disappears without leaving gracefully. They are removed when a
-     * node is alive at that member's address again, or when a live member uses their host and port.
+     * Returns the new value of {@code dead} after a membership change. If a member has disappeared
+     * without leaving gracefully, its instances are added. An instance is removed once a node runs
+     * at its member's address again, or once a live member uses the instance's host and port.
      */
     private Map<String, List<CatalogEntry>> nextDead(
             Collection<Member> old, List<Member> changed, List<Member> all) {
@@ -310,9 +311,9 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Finds the nodes that announced instances for other processes and have died, left or restarted
-     * since the catalog {@code earlier}. The caller must wait for {@link #ORPHAN_TIME} and then
-     * pass each result to {@link #afterOrphanTime}.
+     * Returns the nodes, such as bridges, that have stopped since the {@code earlier} catalog and
+     * left instances or site links behind. To have those instances marked as suspect, pass each
+     * result to {@link #afterOrphanTime} once {@link #ORPHAN_TIME} has elapsed.
      */
     List<HolderEnd> holderEndsSince(MemberCatalog earlier) {
         if (held == earlier.held) {
@@ -340,9 +341,10 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Returns another node's announcement or withdrawal of an instance, or null if there is none.
-     * If several nodes other than {@code self} have one, returns the one that takes precedence in
-     * the catalog.
+     * Returns what nodes other than {@code self} have published about an instance that they
+     * announce for another process, or null if they have published nothing. The result may say that
+     * the instance was withdrawn. If the nodes disagree, returns the version that takes precedence
+     * in the catalog.
      */
     @Nullable HeldInstance heldByOthers(Instance.Key key, NodeId self) {
         return held.ofOthers(key, self);
@@ -437,10 +439,10 @@ public final class MemberCatalog implements Catalog {
     }
 
     /**
-     * Returns whether one of the instances that the member announces on behalf of other processes
-     * has the same host and port as {@code other}. An instance of the same service does not count,
-     * because it may be the same application, registered both through gossip and through a Eureka
-     * bridge.
+     * Returns whether a member, such as a Eureka bridge, announces a different service at the host
+     * and port of {@code other}. Only instances announced on behalf of other processes are checked.
+     * A match within the same service is ignored, because one application may register both through
+     * gossip and through a bridge.
      */
     private static boolean holdsAddressOf(Member member, Instance other) {
         return member.held().stream()

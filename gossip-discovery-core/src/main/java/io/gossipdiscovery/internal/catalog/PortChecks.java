@@ -104,17 +104,17 @@ public final class PortChecks {
         boolean hasRefused;
 
         /**
-         * Whether a proxy or another program may be answering at this port instead of the instance.
-         * If so, a successful connection does not show that the instance is running. This is set
-         * once a check has failed, or once a newly registered instance has probably replaced this
-         * one.
+         * Whether a successful connection to this port no longer proves that the instance is
+         * running, because a proxy or another program may be answering instead. This is assumed
+         * after a failed check, or when a new instance of the same service registers and is taken
+         * to be its replacement.
          */
         boolean isDiscredited;
 
         /**
-         * The time from which the instances at this port count as stopped, if the port has refused
-         * a connection. Normally this is the time of the refusal. If a firewall may have caused the
-         * refusal, it is {@link #REFUSAL_NANOS} later.
+         * When a refused connection becomes final, so that the instances at this port count as
+         * stopped. A refusal is normally final at once, or after {@link #REFUSAL_NANOS} if a
+         * firewall may have caused it.
          */
         long finalNanos;
 
@@ -124,9 +124,10 @@ public final class PortChecks {
     }
 
     /**
-     * Replaces the instances to check. A port that is not among them any more is forgotten.
+     * Sets the instances whose ports are checked. Earlier results are kept for those ports, and
+     * discarded for all others.
      *
-     * @param peers the number of other members that reply
+     * @param peers the number of other members that this node can currently reach
      */
     void update(Collection<CatalogEntry> entries, int peers, long nowNanos) {
         Map<String, Port> before = ports;
@@ -200,10 +201,9 @@ public final class PortChecks {
      * Discards failed port checks if so many fail that this node's own network is the likely cause.
      * The ports of each site are evaluated separately.
      *
-     * <p>Timeouts are discarded if at least two ports time out, and these outnumber the reachable
-     * ports and peers of the site. A refused connection is stronger evidence that an instance has
-     * stopped. Refusals are therefore discarded only if there are several and nothing in the site
-     * is reachable.
+     * <p>Timeouts are discarded if several ports time out and most of the site is unreachable.
+     * Refused connections are stronger evidence that instances have stopped, so they are discarded
+     * only if the whole site is unreachable.
      */
     private void excuseIfManyFail() {
         Map<Optional<String>, List<Port>> sites =
@@ -221,10 +221,9 @@ public final class PortChecks {
     }
 
     /**
-     * Returns whether a refused connection to this port may turn out to be caused by a firewall. It
-     * takes {@link #MANY_REFUSALS} refusing ports in one site to assume a firewall, so at least
-     * that many must be under observation there. In the local site, a firewall is ruled out as long
-     * as any peer replies.
+     * Returns whether a firewall could be the reason why this port refuses connections. A firewall
+     * is considered only if this node is checking at least {@link #MANY_REFUSALS} ports in the same
+     * site. In the local site, a firewall is ruled out as long as any peer replies.
      */
     private boolean mayBeFirewall(Port port) {
         return (port.site().isPresent() || peers == 0)
@@ -256,8 +255,7 @@ public final class PortChecks {
             } else if (port.last == Result.ACCEPTED && !port.isDiscredited) {
                 // Do not report an instance as answering if its Eureka lease has expired. It has
                 // stopped sending heartbeats, so it is probably broken even though its port is
-                // open. The network is unlikely to be the cause, because the Eureka bridge stops
-                // expiring leases during a network failure.
+                // open.
                 port.entries.stream()
                         .filter(it -> !hasExpired(it))
                         .forEach(it -> verdicts.put(it.instance(), PortStatus.ANSWERING));
@@ -271,12 +269,12 @@ public final class PortChecks {
     }
 
     /**
-     * Assumes that a newly registered instance replaces an old instance of the same service, one
-     * that gossip can no longer confirm as running. The old instance is no longer reported as
-     * answering, even if its port accepts connections.
+     * Assumes that a newly registered instance replaces one of the suspect or dead instances of its
+     * service. From now on, an open port no longer counts as a sign that the replaced instance is
+     * running.
      *
      * <p>This matters if a proxy keeps the ports of dead instances open. Each crash would otherwise
-     * leave behind an instance that seems to answer, until these outnumber the live instances.
+     * leave behind another instance that seems to be running.
      */
     void replacedBy(Instance successor) {
         ports.values().stream()

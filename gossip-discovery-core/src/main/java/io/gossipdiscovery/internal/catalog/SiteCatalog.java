@@ -102,9 +102,8 @@ final class SiteCatalog {
     }
 
     /**
-     * Chooses which report to use if several local nodes have a link to the same site. Responsive
-     * nodes are preferred, and among them the node that puts the site earliest in the failover
-     * order.
+     * Chooses one of the links that local nodes have to the same site. Links of responsive nodes
+     * are preferred. Among those, the link that puts the site earliest in the failover order wins.
      */
     private static SiteLink leading(List<Site.Link> links) {
         return Collections.min(

@@ -52,9 +52,9 @@ public final class KeySource {
     }
 
     /**
-     * Reads the keys of a client that does not join. Full and read-only keys cannot be mixed.
-     * Otherwise, someone with only a read-only key could forge answers to a client that has the
-     * full key.
+     * Reads the keys of a client that queries the cluster without joining it. A mix of full and
+     * read-only keys is rejected. With both kinds, the client would also trust answers encrypted
+     * with the read-only key, which any holder of that key can forge.
      *
      * @throws IllegalArgumentException if a key is invalid, or if the setting or file is empty
      */

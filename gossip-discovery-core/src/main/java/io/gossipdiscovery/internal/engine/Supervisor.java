@@ -162,8 +162,8 @@ public final class Supervisor {
     private void restart() throws InterruptedException {
         Engine failed = engine;
         boolean isRenewal = failed.eventLoop().fatalError() instanceof Renewal;
-        // Pause before restarting after a crash or a failed restart. Only the first attempt of a
-        // restart requested by renew() needs no pause.
+        // Pause before restarting after a crash or a failed restart. A deliberate restart to change
+        // the advertised address (a renewal) begins immediately.
         if ((!isRenewal || hasLoggedFailedRestart) && !pause()) {
             return;
         }

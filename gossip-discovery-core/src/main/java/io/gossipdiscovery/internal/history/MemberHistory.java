@@ -270,7 +270,7 @@ final class MemberHistory {
 
     /**
      * Adds an event to the event log, unless this node is rebuilding its member list after a long
-     * pause. Events about this node itself are added only if the status of its service changed.
+     * pause. If the member is this node itself, only STATUS events are added.
      */
     private void addEvent(HistoryEntry event) {
         boolean isOwn = named != null && named.id().address().equals(history.self.address());

@@ -192,9 +192,10 @@ public final class LocalServices {
                     supervisor.command(
                             (swim, now) -> {
                                 isPublishing.set(false);
-                                // Read the links before the instances. A link becomes LINKED only
-                                // after the other site's instances were added, so this order never
-                                // publishes LINKED without those instances.
+                                // Read the links to other sites before the instances. Another
+                                // thread may be adding a site's instances and then marking its link
+                                // as LINKED. Reading in the opposite order could publish LINKED
+                                // without those instances.
                                 List<SiteLink> linksNow = links;
                                 swim.setInstances(now, instances(), held.announced(), linksNow);
                                 problems.forEach(

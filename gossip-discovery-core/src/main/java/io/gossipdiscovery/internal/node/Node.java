@@ -194,8 +194,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
      */
     @Override
     public void askedForId(Address from) {
-        // Do not start a second address check while one is running. The other node will ask for
-        // this node's id again, which gives another chance to check.
+        // Do nothing if the advertised address is already being rechecked. The other node will
+        // repeat its request, so this method will be called again.
         if (!firstPeer.isDone() && addressCheck.isDone()) {
             addressCheck =
                     threads.background().submit(() -> reconsiderAddress(List.of(from), false));
@@ -210,9 +210,9 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         List<Address> others = new ArrayList<>(peerSearch.addresses());
         List<Address> peers = view.members().stream().skip(1).map(it -> it.id().address()).toList();
         if (peers.stream().anyMatch(others::contains)) {
-            // The advertised address is chosen from the network routes to these addresses. A seed
-            // has answered, so its route is known to work. Ignore the seeds that have not answered,
-            // unless they are on this machine.
+            // This node advertises the local address through which it reaches "others". Since one
+            // seed has answered, drop the remote seeds that have not, because the routes to them
+            // may not work.
             others.removeIf(it -> !peers.contains(it) && !OwnAddresses.has(it));
         }
         others.addAll(peers);

@@ -57,8 +57,9 @@ final class NodeExecutors {
     }
 
     /**
-     * Returns the pool for watchers and for the handlers of questions. It starts another thread if
-     * all are busy. Each watcher and each handler uses at most one of them at a time.
+     * Returns the thread pool that runs watchers and the handlers of {@code ask} requests. It
+     * starts another thread if all are busy. Each watcher or handler uses at most one thread at a
+     * time.
      */
     Executor callbacks() {
         return callbacks;

@@ -124,9 +124,9 @@ public final class NodeState implements SwimListener {
 
     /** Copies the protocol's member list, if changed, and notifies watchers. Event loop only. */
     void publish(Swim swim) {
-        // hasView tells the application that the member list is complete. It can revert to false
-        // when a lone node meets its first peer. Apply that change before publishing the members,
-        // so that a partial list never looks complete.
+        // hasView tells the application that the member list is complete. If that is no longer
+        // true, as when a lone node meets its first peer, clear the flag before publishing the
+        // members. A partial list then never looks complete.
         hasView = hasView && swim.hasView();
         if (isChanged && !isRejoining) {
             copyMembers(swim);

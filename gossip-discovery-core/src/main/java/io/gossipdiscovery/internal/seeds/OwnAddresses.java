@@ -43,8 +43,8 @@ public final class OwnAddresses {
      * Returns the source addresses that this machine would use to reach the given destinations. No
      * packet is sent. The result omits duplicates, and addresses that other machines cannot use.
      *
-     * <p>If a destination is one of this machine's own addresses, it comes first in the result,
-     * because other nodes already know that address.
+     * <p>A destination may be this machine itself, as when this node is one of the seeds. That
+     * address is returned first, because other nodes already know it.
      */
     public static List<Address> addressesTowards(List<Address> others) {
         return others.stream()

@@ -69,9 +69,11 @@ public final class Seeds implements SeedSource {
     }
 
     /**
-     * Combines the configured seeds with more sources, without resolving them.
+     * Parses the configured seeds and combines them with the given seed sources. No addresses are
+     * looked up yet.
      *
-     * @throws IllegalArgumentException if a text has none of the forms of {@link #parse(String)}
+     * @throws IllegalArgumentException if {@link #parse(String)} rejects one of the configured
+     *     seeds
      */
     public static Seeds of(List<String> texts, List<SeedSource> more) {
         return new Seeds(Stream.concat(texts.stream().map(Seeds::parse), more.stream()).toList());

@@ -220,10 +220,11 @@ public final class Swim {
     }
 
     /**
-     * Replaces the instances that this node runs itself, and clears its {@link HeldInstance}s and
-     * its links to other sites.
+     * Replaces the instances that this node runs itself. Also removes its links to other sites and
+     * the instances that it announces for other processes.
      *
-     * @throws IllegalArgumentException if they are too many or too large; nothing changes then
+     * @throws IllegalArgumentException if the new instances are too many or too large, in which
+     *     case nothing changes
      */
     public void setInstances(long nowNanos, List<Instance> instances) {
         setInstances(nowNanos, instances, List.of(), List.of());

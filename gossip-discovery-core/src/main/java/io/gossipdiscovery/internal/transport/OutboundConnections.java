@@ -176,8 +176,9 @@ final class OutboundConnections {
         }
 
         /**
-         * Runs {@code next} when an asynchronous channel operation succeeds, unless the connection
-         * has been closed by then. If either of them fails, the connection fails.
+         * Runs {@code next} when the asynchronous operation {@code step} succeeds, unless the
+         * connection has been closed by then. The connection fails if {@code step} fails or {@code
+         * next} throws.
          */
         private void then(ChannelFuture step, Consumer<Channel> next) {
             step.addListener(

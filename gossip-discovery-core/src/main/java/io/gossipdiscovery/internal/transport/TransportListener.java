@@ -13,8 +13,10 @@ import java.util.List;
  */
 public interface TransportListener {
     /**
-     * Handles a received packet. Returns true if it was a ping that a member addressed to this
-     * process. Only in that case may a {@link Frame#LIFELINE} connection stay open.
+     * Handles a received packet.
+     *
+     * @return whether the packet was a ping that a member addressed to this process. A connection
+     *     for detecting crashes ({@link Frame#LIFELINE}) is kept open only after such a ping
      */
     boolean packetReceived(TransportKind transport, Address from, ByteBuffer packet);
 

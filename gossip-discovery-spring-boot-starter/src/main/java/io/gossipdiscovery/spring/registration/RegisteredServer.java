@@ -15,8 +15,9 @@ import org.springframework.context.SmartLifecycle;
 @FunctionalInterface
 public interface RegisteredServer extends RegistrationCustomizer {
     /**
-     * The highest lifecycle phase for the server. In this phase or a lower one, it starts before
-     * the application is registered, and stops after callers have moved to other instances.
+     * The highest {@code SmartLifecycle} phase that the server may use. A server in this phase or a
+     * lower one starts before the application is registered, and stops after callers have moved to
+     * other instances.
      */
     int PHASE = SmartLifecycle.DEFAULT_PHASE - 2;
 }

@@ -138,10 +138,11 @@ public record RecentlyEndedInstances(List<EndedInstance> instances) {
      * @param report the history, whose lines begin with a timestamp from the reporting node's clock
      */
     public static MemberDetails only(EndedInstance ended, MemberDetails report) {
-        // A "restart" line can mark the start of the process that ran the instance, or the start of
-        // the next process at that address. Timestamps cannot be matched exactly, because the
-        // nodes' clocks differ. So attribute the line to the next process only if it was written
-        // after the midpoint of the stopped process's lifetime.
+        // The history has a "restart" line wherever a new process took over the address. Keep the
+        // lines between the start of the instance's process and the start of the next one. The
+        // nodes' clocks differ, so the two starts cannot be identified by their exact times.
+        // Instead, check whether a restart came before or after the middle of the process's
+        // lifetime.
         Instant started = ended.node().started();
         Instant middle = started.plus(Duration.between(started, ended.at()).dividedBy(2));
         boolean isItsHistory = report.member().equals(ended.node());

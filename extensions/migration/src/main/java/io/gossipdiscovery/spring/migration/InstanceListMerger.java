@@ -26,22 +26,23 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Merges the instances that gossip knows with those of another registry, without duplicates. An
- * instance is excluded if either source indicates that it should get no calls:
+ * Merges the instances that gossip knows with those of another registry, such as Eureka, without
+ * duplicates. Thread-safe.
+ *
+ * <p>An instance is excluded if gossip's {@link Route} leaves it out, or if gossip has recently
+ * seen it stop.
+ *
+ * <p>An instance is also excluded if it is configured to register with the other registry, but is
+ * not listed there. An operator may have removed it, for example. Such an unlisted instance can
+ * still get calls in two cases:
  *
  * <ul>
- *   <li>Gossip's {@link Route} leaves the instance out, or gossip has recently seen it stop.
- *   <li>The instance is set up to register with the other registry, but that registry does not list
- *       it. The cause may be an operator, a health check or a tag.
+ *   <li>It is too new to have reached the registry's cache, and is needed to replace a stopped or
+ *       failing instance.
+ *   <li>The registry has never listed it, and no other instance is available.
  * </ul>
  *
- * <p>The second rule has two exceptions. A new instance may merely be missing from the other
- * registry's cache, so it can get calls in place of a stopped or failing instance. An older
- * instance that was never listed gets calls if no other instance is available.
- *
- * <p>Instances of other sites are added only if both sources together have too few instances.
- *
- * <p>Thread-safe.
+ * <p>Instances of other sites are added only if the merged list has too few local instances.
  */
 final class InstanceListMerger {
     /**
@@ -81,7 +82,8 @@ final class InstanceListMerger {
     }
 
     /**
-     * Returns the merged instances as a plain list without priorities, for a discovery client.
+     * Merges the instances from gossip and from the other registry into the list that a discovery
+     * client returns.
      *
      * @param theirs the instances of the other registry, or null if its lookup has failed
      */
@@ -155,9 +157,9 @@ final class InstanceListMerger {
         private final long nowNanos;
 
         /**
-         * The number of instances that are stopped or draining, but that the other registry, such
-         * as Eureka, still lists. For each of them, the merged list may include one new instance
-         * that gossip knows and that registry does not list yet.
+         * The number of stopped or draining instances that the other registry, such as Eureka,
+         * still lists. To replace them, up to this many new instances are added to the merged list
+         * without waiting for that registry to list them.
          */
         private int vacancies;
 
@@ -237,9 +239,9 @@ final class InstanceListMerger {
             if (all.isEmpty()) {
                 lastResort.forEach(it -> all.add(candidate(it, Priority.LAST_RESORT, inGossip)));
             }
-            // Add gossip's remaining candidates, such as suspect instances and those of other
-            // sites. A local instance that is set up to register with both registries is added only
-            // if the other registry lists it.
+            // Add the instances that gossip knows and that were not added above, such as suspect
+            // instances and those of other sites. Skip a local instance that should also be in the
+            // other registry but is missing there.
             inGossip.forEach(
                     (entry, candidate) -> {
                         if (entry.site().isPresent()
@@ -253,9 +255,9 @@ final class InstanceListMerger {
                                                             matcher.name, entry.instance()))));
                         }
                     });
-            // Keep the stopped instances that the other registry still lists as the very last
-            // resort. After a rollback, a version without gossip may be running at the same
-            // address.
+            // Gossip considers these instances stopped, but the other registry still lists them.
+            // Keep them with the lowest priority, because the application may have been rolled back
+            // to a version without gossip.
             ended.forEach(
                     it ->
                             all.add(
@@ -266,9 +268,11 @@ final class InstanceListMerger {
         }
 
         /**
-         * Wraps an instance as a load balancer candidate, and removes it from {@code inGossip}. The
-         * candidate keeps the priority that gossip has assigned to it, but never ranks higher than
-         * {@code best}. An instance that is not in {@code inGossip} gets the priority {@code best}.
+         * Converts an instance to a load balancer candidate with the priority {@code best}, or with
+         * the priority that gossip has assigned to it if that is lower.
+         *
+         * @param inGossip gossip's candidates that have not been converted yet. This method removes
+         *     the instance from the map
          */
         private Candidate<ServiceInstance> candidate(
                 ServiceInstance instance,
@@ -298,8 +302,9 @@ final class InstanceListMerger {
         }
 
         /**
-         * Adds the standby instances of the remote site that comes first in the failover order.
-         * Called if the merged list contains no local instance.
+         * Adds instances of another site, because the merged list contains no local instance. Uses
+         * the first site in the failover order that has healthy instances which the route does not
+         * call yet.
          */
         private void addStandby() {
             Map<CatalogEntry, Route.Reason> remote = matcher.route.remoteLeftOut();
@@ -341,11 +346,16 @@ final class InstanceListMerger {
         }
 
         /**
-         * Returns whether an instance that gossip excludes may still get calls if the other
-         * registry lists it. This is allowed for an instance whose node is considered dead, because
-         * the fault may affect only gossip traffic. It is also allowed for a STARTING instance if
-         * both registries list the same process, because gossip keeps that status until all
-         * application runners have finished.
+         * Returns whether the other registry may overrule gossip's decision not to call an
+         * instance. It may do so in two cases:
+         *
+         * <ul>
+         *   <li>Gossip considers the instance's node dead. The fault may affect only gossip
+         *       traffic.
+         *   <li>Gossip reports the instance as STARTING, but the other registry already lists the
+         *       same process. It may well be serving requests, since gossip reports UP only after
+         *       all application runners have finished.
+         * </ul>
          */
         private boolean isOnlyInDoubt(CatalogEntry entry, boolean isSameProcess) {
             Route.Reason reason = matcher.route.leftOut().get(entry);

@@ -80,9 +80,9 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
     }
 
     /**
-     * Looks up a service and returns the first non-empty result. One source is the merged list from
-     * gossip and another registry, such as Eureka. Discovery clients with statically configured
-     * instances are asked before or after that source, depending on their order in Spring Cloud.
+     * Looks up a service in the merged list from gossip and another registry, such as Eureka, and
+     * in the statically configured instances. The lookups follow the order of the discovery clients
+     * in Spring Cloud, and the first non-empty result is returned.
      */
     private <T> T find(
             String service,

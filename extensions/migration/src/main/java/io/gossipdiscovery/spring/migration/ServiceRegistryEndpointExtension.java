@@ -46,10 +46,10 @@ abstract class ServiceRegistryEndpointExtension {
     }
 
     /**
-     * Applies the requested status to the gossip registration as an override. Eureka's value {@code
-     * CANCEL_OVERRIDE} removes the override, so that the status follows the application's readiness
-     * again. UP does the same, because the endpoint may be connected to Consul, which has no {@code
-     * CANCEL_OVERRIDE}.
+     * Overrides this application's status in gossip with the requested status. The values {@code
+     * CANCEL_OVERRIDE} and {@code UP} remove the override instead, so that the status follows the
+     * application's readiness again. {@code UP} is included for users of Consul, which does not
+     * support Eureka's {@code CANCEL_OVERRIDE}.
      */
     private void setInGossip(String status) {
         Registration ofEndpoint = beans.getBeanProvider(Registration.class).getIfUnique();

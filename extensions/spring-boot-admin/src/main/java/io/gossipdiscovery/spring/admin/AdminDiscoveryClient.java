@@ -116,10 +116,10 @@ final class AdminDiscoveryClient implements DiscoveryClient, AutoCloseable {
                 .forEach(ids::add);
         for (ServiceInstance it : services.getOrDefault(service, List.of())) {
             if (!addresses.contains(address(it))) {
-                // Gossip knows this instance, but the application's discovery client has not
-                // returned its address. Add it if it registers only with gossip, in which case it
-                // has no ID_KEY. If it also registers with another registry, add it only if it is
-                // not UP and is not already listed under another address.
+                // Add an instance that gossip knows but the discovery client has omitted. An
+                // instance with an ID_KEY also registers with another registry, which decides
+                // whether to list it while it is UP. That registry may also list it under another
+                // address, so compare the ids to avoid a duplicate.
                 String id = metadata(it, RegistryMerger.ID_KEY);
                 if (id == null || it instanceof NotUp && !ids.contains(id)) {
                     all.add(it);

@@ -9,8 +9,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A service instance that another node of a {@link GossipTest} registers. Start a server at its
- * address only if the test calls it.
+ * Declares a service instance that the application can discover in a {@link GossipTest}. The
+ * instance is only registered, and no server is started for it. If the test calls the instance,
+ * start a server at its address yourself.
  *
  * @since 0.1.0
  */

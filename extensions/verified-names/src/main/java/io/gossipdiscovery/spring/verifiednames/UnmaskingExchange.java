@@ -24,10 +24,10 @@ import java.util.Objects;
 record UnmaskingExchange(ExchangeFunction next) implements ExchangeFunction {
 
     /**
-     * Returns AOP advice for the load balancer's {@code ExchangeFilterFunction}, which makes it
-     * send its requests through an {@code UnmaskingExchange}. The advice intercepts the methods
-     * {@code filter}, {@code andThen} and {@code apply}. The last two return functions that would
-     * otherwise bypass the proxy and call the original filter.
+     * Returns AOP advice that makes the load balancer's {@code ExchangeFilterFunction} send its
+     * requests through an {@code UnmaskingExchange}. Besides {@code filter}, the advice intercepts
+     * {@code andThen} and {@code apply}, because the functions that they return would otherwise
+     * bypass the proxy.
      */
     static MethodInterceptor adviceFor(Object balancer) {
         ExchangeFilterFunction filter =
@@ -66,8 +66,9 @@ record UnmaskingExchange(ExchangeFunction next) implements ExchangeFunction {
                         return url;
                     }
                 };
-        // Use the raw body instead of the copy that mutate() makes. The stack traces of the copy's
-        // errors would show the URL with the made-up host name (see MaskedHost), not the real one.
+        // Take the body directly from the HTTP response. With the body that mutate() provides, the
+        // stack trace of a read error would show the artificial host name (see MaskedHost) instead
+        // of the real one.
         ClientHttpResponse raw = response.body((message, context) -> message);
         return response.mutate().request(request).body(copied -> raw.getBody()).build();
     }

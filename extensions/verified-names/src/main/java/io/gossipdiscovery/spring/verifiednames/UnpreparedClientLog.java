@@ -78,9 +78,9 @@ final class UnpreparedClientLog implements LoadBalancerLifecycle<Object, Object,
     }
 
     private static boolean isUnresolved(MaskedHost host, Throwable failure) {
-        // A MaskedHost is a made-up host name that encodes the real host and never resolves. The
-        // JDK's HTTP client does not say which of the two names it failed to resolve. If the real
-        // host is an IP address, it needs no lookup, so the made-up name must be the cause.
+        // The JDK's HTTP client does not say which host name it failed to resolve. It could be the
+        // placeholder name (MaskedHost) or the instance's real host. Blame the placeholder only if
+        // the real host is an IP address, which needs no lookup.
         if (NestedExceptionUtils.getMostSpecificCause(failure)
                 instanceof UnresolvedAddressException) {
             return host.host().matches(IP_ADDRESS);

@@ -23,11 +23,11 @@ import java.util.function.Function;
 
 /**
  * A {@code WebClient} connector that verifies the service name in the server's certificate for
- * load-balanced requests.
+ * load-balanced requests. It delegates to a separate connector for each service.
  *
  * @param ordinary sends the requests that are not load-balanced
- * @param source a recorded call to Spring Boot's connector builder, which is replayed to create a
- *     connector for each service. Null if those connectors use default settings
+ * @param source the Spring Boot builder and settings with which the connector for each service is
+ *     created, or null to use default settings
  */
 record VerifyingConnector(
         ClientHttpConnector ordinary,

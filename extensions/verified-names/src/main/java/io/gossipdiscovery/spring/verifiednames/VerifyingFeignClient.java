@@ -40,8 +40,9 @@ record VerifyingFeignClient(Client ordinary, Function<String, Client> byService)
 
     @Override
     public Response execute(Request request, Request.Options options) throws IOException {
-        // Feign allows URLs that are not valid URIs. So parse the URL only if the load balancer has
-        // put a MaskedHost into it, in which case it is always valid.
+        // Parse the URL only for a load-balanced request, which is recognized by its placeholder
+        // host name. Other URLs might fail to parse, because Feign allows URLs that are not valid
+        // URIs.
         URI url = MaskedHost.isIn(request.url()) ? URI.create(request.url()) : null;
         MaskedHost host = url == null ? null : MaskedHost.parse(url.getHost());
         if (url == null || host == null) {

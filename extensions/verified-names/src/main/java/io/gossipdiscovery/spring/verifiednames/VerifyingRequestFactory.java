@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  * requests of {@code RestTemplate}, {@code RestClient} and the WebMVC gateway.
  *
  * @param ordinary sends the requests that are not load-balanced
- * @param source a recorded call to Spring Boot's request factory builder, which is replayed to give
- *     each service's factory the application's settings. Null if defaults are used
+ * @param source the Spring Boot builder and settings that created the application's request
+ *     factory. They are reused to create the factory for each service. Null if defaults are used
  */
 record VerifyingRequestFactory(
         ClientHttpRequestFactory ordinary,

@@ -47,9 +47,9 @@ record VerifyingRoutingFilter(Function<String, NettyRoutingFilter> byService)
         if (host == null) {
             return call.proceed();
         }
-        // The URL has a placeholder host, which triggers the check of the service name in the
-        // certificate. Set the real URL only while the routing filter reads it, and then restore
-        // the placeholder. Otherwise, a retry would see the real URL and skip that check.
+        // The load balancer has replaced the URL's host with a placeholder that carries the service
+        // name to verify. The routing filter needs the real host, so set it temporarily. Restore
+        // the placeholder afterwards, because a retry would otherwise skip the verification.
         exchange.getAttributes().put(GATEWAY_REQUEST_URL_ATTR, host.unmask(url));
         try {
             return byService.apply(host.service()).filter(exchange, chain);

@@ -34,10 +34,12 @@ public record BindConfig(
     }
 
     /**
-     * Sets the IP address that other nodes use. Default empty, which means the address that the
-     * node listens on. If that is a wildcard, the node chooses the address from which it reaches
-     * its seeds. It corrects that choice until it has met a peer, and then updates the hosts of its
-     * instances accordingly.
+     * Sets the IP address at which other nodes reach this node. By default it is empty, and the
+     * node advertises the address that it listens on.
+     *
+     * <p>If the node listens on a wildcard address, it defaults to the local address from which it
+     * reaches its seeds. It may switch to a better address until it has found its first peer.
+     * Instances that used the old address as their host then get the new one.
      */
     public BindConfig withAdvertisedAddress(String advertisedAddress) {
         return new BindConfig(address, firstPort, lastPort, advertisedAddress, advertisedPort);

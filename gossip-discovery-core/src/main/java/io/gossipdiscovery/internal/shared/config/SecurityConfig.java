@@ -30,8 +30,9 @@ public record SecurityConfig(SecurityMode mode, List<String> keys, String keyFil
     }
 
     /**
-     * Sets whether a node without a key may use addresses other than loopback. Default {@code
-     * AUTO}. {@code NONE} cannot be combined with a key.
+     * Sets whether the node needs an encryption key. With {@code AUTO}, the default, it needs one
+     * unless it listens on loopback. With {@code NONE}, it runs without encryption on any address,
+     * and no key may be set.
      */
     public SecurityConfig withMode(SecurityMode mode) {
         return new SecurityConfig(mode, keys, keyFile);

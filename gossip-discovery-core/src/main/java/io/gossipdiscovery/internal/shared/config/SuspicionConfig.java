@@ -83,10 +83,12 @@ public record SuspicionConfig(
     }
 
     /**
-     * Sets the number of flaps after which a member counts as flapping. A flap is a restart without
-     * a graceful leave, or a return after a pause or after being declared dead. The count starts
-     * again once the member has been running for a minute. Members on the same machine never count
-     * as flapping. 0 to 100. 0 turns this off. Default 3.
+     * Sets how many times a member must fail and come back before it counts as flapping. A failure
+     * is a restart without a graceful leave, a pause, or being declared dead. The count is reset
+     * once the member has been running for a minute. Members on this node's own machine never count
+     * as flapping.
+     *
+     * <p>The range is 0 to 100, where 0 turns the detection off. The default is 3.
      */
     public SuspicionConfig withFlapLimit(int flapLimit) {
         return new SuspicionConfig(

@@ -57,8 +57,9 @@ public record SyncConfig(
     }
 
     /**
-     * Sets how often a node with peers tries a seed or a dead member, to heal partitions. Large
-     * clusters wait longer. 100 ms to 10 min. Default 2 s.
+     * Sets how often a node that has already joined pings a missing seed or a dead member, in order
+     * to reconnect after a network partition. The interval is extended in large clusters. 100 ms to
+     * 10 min. Default 2 s.
      */
     public SyncConfig withRejoinInterval(Duration rejoinInterval) {
         return new SyncConfig(quiet, interval, joinInterval, rejoinInterval, forgetAfter);

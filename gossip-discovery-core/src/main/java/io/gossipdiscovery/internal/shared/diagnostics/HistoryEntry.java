@@ -13,8 +13,8 @@ import java.util.Collections;
  * Something that happened in the cluster, as one node saw it. Immutable.
  *
  * @param at when the event happened; for an event with a duration, when it ended
- * @param member the affected member, with only the service instance that it registered first; null
- *     if the event is about this node
+ * @param member the affected member, or null if the event is about this node. Of the member's
+ *     instances, only the first is kept
  * @param evidence why the member was suspect or dead; null for other events
  * @param duration length of the outage, pause or other condition that just ended; otherwise null
  * @param detail depends on {@code kind}: the previous application version (RESTARTED), the

@@ -29,9 +29,11 @@ public interface NodeInspector extends Diagnostics {
     CompletableFuture<SettingsComparison> compareSettings(Duration timeout);
 
     /**
-     * Tells the node that announces an instance ({@code owner}) that this application cannot
-     * connect to the instance. That node logs a warning and adds the instance to its {@link
-     * #unreachableInstances}. This method does not block.
+     * Reports to another node that this application cannot connect to one of its instances. That
+     * node logs a warning and adds the instance to its {@link #unreachableInstances}. This method
+     * does not block.
+     *
+     * @param owner the node that announces the instance
      */
     void reportUnreachable(NodeId owner, Instance instance);
 

@@ -27,7 +27,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * Computes the list of current problems, which is shown in the log, the cluster page, the health
@@ -179,9 +178,9 @@ public final class ProblemTracker {
      * site, such as {@code orders--west}, because that case is reported as a problem of the site.
      */
     private boolean hasOnlyLastResorts(Catalog catalog, String service) {
-        // Routing every service after each change would slow down the start of a large cluster.
-        if (Stream.of(catalog.all(service), catalog.dead(service), catalog.remote(service))
-                .noneMatch(entries -> entries.stream().anyMatch(ProblemTracker::mayHaveStopped))) {
+        // One healthy instance settles the question. Routing every service after each change
+        // would slow down the start of a large cluster.
+        if (catalog.all(service).stream().anyMatch(ProblemTracker::isHealthy)) {
             return false;
         }
         List<CatalogEntry> called = router.route(catalog, service).entries();
@@ -192,6 +191,13 @@ public final class ProblemTracker {
                                 it ->
                                         it.site().isEmpty()
                                                 || ServiceName.parse(service).site().isEmpty());
+    }
+
+    private static boolean isHealthy(CatalogEntry entry) {
+        return !mayHaveStopped(entry)
+                && entry.isUp()
+                && !entry.isFlapping()
+                && entry.instance().port() != 0;
     }
 
     private static boolean mayHaveStopped(CatalogEntry entry) {

@@ -41,12 +41,12 @@ public final class Instances {
     }
 
     /**
-     * Decodes a sequence of {@linkplain #encode encoded} instances. Skips the fields of later
-     * versions, and leaves out invalid instances.
+     * Decodes a sequence of {@linkplain #encode encoded} instances. Invalid instances are omitted,
+     * and fields that a newer release has added are ignored.
      *
-     * @param max the maximum number of instances to look at. Any bytes after them count as one
-     *     invalid instance
-     * @param dropped gets the reason for each instance that is left out
+     * @param max the maximum number of instances to read. If there are more, they are omitted and
+     *     {@code dropped} is called once for all of them
+     * @param dropped is called with the reason for each omitted instance
      */
     public static List<Instance> decodeAll(byte[] bytes, int max, Consumer<String> dropped) {
         return InstanceCodec.decodeAll(bytes, max, dropped);

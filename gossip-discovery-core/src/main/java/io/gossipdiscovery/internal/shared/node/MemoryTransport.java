@@ -21,9 +21,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
 /**
- * Connects one node to a {@link MemoryNetwork}. Copies each packet to the event loop of the
- * receiver. The listener is always called on its own event loop, after the current task, as with
- * sockets.
+ * Connects one node to a {@link MemoryNetwork}. As with sockets, delivery is asynchronous: each
+ * packet is copied, and passed to the listener in a separate task on the receiving node's event
+ * loop.
  */
 final class MemoryTransport implements Transport {
     private final MemoryNetwork network;

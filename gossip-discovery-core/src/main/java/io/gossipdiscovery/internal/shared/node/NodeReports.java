@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Interprets what nodes report, for code that has no running node, such as the command line. All
- * methods are thread-safe and do no I/O.
+ * Utility methods for processing data that was fetched from remote nodes, for example to build a
+ * catalog from a member list. They are meant for tools that run no node of their own, such as the
+ * command line. All methods are thread-safe and do no I/O.
  */
 public final class NodeReports {
     /** A catalog without services. */

@@ -55,8 +55,8 @@ public final class PrometheusTargets {
                     it.hasActuator() || it.isCheckable() && !withActuator.contains(it.node());
             String address = address(it.instance());
             boolean isSwitchedOff = "-1".equals(it.instance().metadata().get(PORT));
-            // Targets with the same URL are listed only once. For an instance registered from
-            // outside, such as by a Eureka client, compare only within its service. Otherwise, the
+            // List each URL only once. An instance that was registered from outside, such as by a
+            // Eureka client, counts as a duplicate only within its own service. Otherwise, the
             // client could hide another service's target by registering the same address.
             String owner = it.isHeld() ? it.instance().service() : "";
             if (hasMetrics

@@ -18,12 +18,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Receives the events of other members, each once and in order. Reports those that are lost.
+ * Receives the events that other members publish, and delivers each once and in order. Notifies
+ * listeners if events were lost.
  *
- * <p>If a publisher dies or leaves, some members may miss its last events. Surviving members
- * therefore broadcast the last event number they got, in a {@link Message.PublisherEnded}. Such a
- * report may be wrong, so it has no effect while this node lists the publisher as live, and it
- * never keeps an event from being delivered.
+ * <p>If a publisher dies or leaves, a member may miss its last events without noticing. To reveal
+ * such a loss, the remaining members broadcast the number of the last event that they received, in
+ * a {@link Message.PublisherEnded} message. That message may be wrong, so it has no effect while
+ * this node considers the publisher alive, and it never prevents the delivery of an event.
  */
 final class EventReceiver {
     /**
@@ -47,16 +48,16 @@ final class EventReceiver {
     private final Map<NodeId, Feed> feeds = new LruMap<>(MAX_PUBLISHERS);
 
     /**
-     * Maps a publisher that other members report as gone to the number of its last event. The
-     * report is kept here until this node also sees the publisher die or leave, and is then used to
-     * detect lost events.
+     * The last event number of each publisher that is gone according to other members, but that
+     * this node still lists as live. Once this node also sees the publisher die or leave, it uses
+     * the number to check whether it has missed events.
      */
     private final Map<NodeId, Long> waitingClaims = new LruMap<>(MAX_PUBLISHERS);
 
     /**
-     * Maps a publisher that has died or left to the number of its last event, which is the highest
-     * number that any member has reported. This prevents reporting the same loss twice. The entry
-     * is removed if the publisher returns.
+     * The highest event number reported so far for each publisher that has died or left. Several
+     * members may report this number, and remembering it ensures that listeners are told about each
+     * missed event only once. The entry is removed if the publisher returns.
      */
     private final Map<NodeId, Long> announcedEnds = new LruMap<>(MAX_PUBLISHERS);
 
@@ -104,12 +105,12 @@ final class EventReceiver {
     }
 
     /**
-     * Handles events that arrive from a publisher that is not a live member. When a publisher dies
-     * or leaves, the surviving members announce the number of its last event. A late event could
-     * contradict that announcement, so it is not delivered.
+     * Handles events from a publisher that is not a live member. These events are not delivered,
+     * because the remaining members may already have told each other which event was the
+     * publisher's last.
      *
-     * <p>A publisher that left gracefully may also say that it has discarded events. If this node
-     * never received them, the application is told that they are lost.
+     * <p>If the publisher left gracefully, its message may show that it has discarded events which
+     * this node never received. Those are reported to the application as lost.
      */
     private void handleLateEvents(NodeId from, Message.Events events) {
         TrackedMember member = members.get(from.address());

@@ -32,8 +32,8 @@ public final class Publisher {
     public static final int MAX_BACKLOG_BYTES = PublishedEventBuffer.MAX_BYTES * 3 / 4;
 
     /**
-     * A member counts as stalled once it has been asked this many times (about 5 s) without
-     * acknowledging another event. {@link #backlogBytes} ignores stalled members, because one
+     * A member counts as stalled after this many requests to acknowledge events have brought no
+     * progress, which takes about 5 s. {@link #backlogBytes} ignores stalled members, because one
      * frozen process could otherwise fill the backlog and block all publishing.
      */
     private static final int MAX_POLLS_IN_BACKLOG = 6;

@@ -116,10 +116,11 @@ public final class QuestionExchange {
     }
 
     /**
-     * Stops waiting for answers to a question (a request sent with {@code Messaging.ask}) once all
-     * recipients that have not answered have stopped. If this node leaves or takes a new id, it
-     * gives up on all its open questions, because recipients would treat a retry under the new id
-     * as a new question.
+     * Ends each open question (a {@code Messaging.ask} request) that can get no more answers
+     * because its remaining recipients are gone.
+     *
+     * <p>If this node itself leaves or takes a new id, all open questions end. They cannot be
+     * resent under the new id, because recipients would mistake them for new questions.
      */
     void memberChanged(MemberChange change) {
         if (change.isArrivalOrDeparture()) {

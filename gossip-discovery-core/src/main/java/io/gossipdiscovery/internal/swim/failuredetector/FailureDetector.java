@@ -207,9 +207,9 @@ public final class FailureDetector {
     }
 
     /**
-     * Checks a report that the suspect refused a TCP connection, because a second refusal proves it
-     * dead. To avoid a flood of probes, only about {@link #VERIFIERS} random nodes probe the
-     * suspect.
+     * Tries to connect to a suspect that has refused another node's TCP connection. If it refuses
+     * this node too, it is declared dead. To avoid a flood of probes, only about {@link #VERIFIERS}
+     * random nodes make this attempt.
      */
     private void verifyRefusal(TrackedMember suspect, Suspicion suspicion) {
         if (suspect.contact().hasAcceptedTcp

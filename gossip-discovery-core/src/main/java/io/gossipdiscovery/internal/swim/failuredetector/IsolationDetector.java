@@ -65,8 +65,9 @@ final class IsolationDetector {
     }
 
     /**
-     * Records a failed probe of a member that has never answered this node. A faulty node may have
-     * made that member up, so the failure is only weak evidence that this node is cut off.
+     * Records a failed probe of a member that has never answered this node. Such a member may come
+     * from a false rumor and not exist at all, so the failure is only weak evidence that this node
+     * is cut off.
      */
     void doubtfulProbeFailed() {
         doubtfulProbes++;

@@ -17,17 +17,16 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds out whether TCP to a member carries data. Behind a faulty proxy or with a wrong MTU,
- * connections open but their data is lost. Probes do not notice that, because they use UDP, while
- * large events and metadata never arrive.
+ * Detects when TCP connections to a member can be opened but lose their data, for example because
+ * of a faulty proxy or a wrong MTU. Large events and metadata then never arrive. Regular probes
+ * miss this fault, because they use UDP.
  *
- * <p>A check is a ping by TCP that is larger than one segment, together with a ping by UDP. If only
- * the UDP ping is answered several times in a row, this node announces the problem, and keeps
- * checking that member until it answers by TCP, dies or leaves.
+ * <p>Each check sends a large ping by TCP and a normal ping by UDP. If several checks in a row get
+ * only the UDP reply, this node reports the problem to the cluster. It keeps checking until the
+ * member answers by TCP, dies or leaves.
  *
- * <p>There is a check only if this node has sent a large packet by TCP, or if a ping by TCP is
- * unanswered, such as the one that opens a connection of {@link Lifelines}. So a healthy node that
- * is idle sends nothing.
+ * <p>Checks start only after this node has sent a large TCP packet, or after a TCP ping has gone
+ * unanswered. They therefore cause no traffic on a healthy, idle node.
  */
 final class TcpCheck {
 

@@ -26,16 +26,18 @@ import java.util.List;
 
 /**
  * Builds and sends packets, filling spare room with queued rumors (updates about members). If this
- * node lists the recipient with a status other than ALIVE, the first rumor says so. This lets the
- * recipient announce that it is still alive (Lifeguard IV-C).
+ * node believes that the recipient is suspect, is dead or has left, the packet tells the recipient
+ * so. The recipient can then announce that it is still alive (see section IV-C of the Lifeguard
+ * paper).
  */
 public final class PacketSender {
     /** Bytes reserved in each UDP packet for headers and fixed-size fields. */
     private static final int MAX_OVERHEAD_BYTES = 200;
 
     /**
-     * A TCP packet above this size, in bytes, may be lost on a path with a misconfigured MTU. Its
-     * recipient is recorded, so that {@code TcpCheck} can test that path.
+     * The size in bytes above which a TCP packet counts as large. A network with a misconfigured
+     * MTU delivers small packets but loses large ones. The recipient of a large packet is therefore
+     * recorded, so that {@code TcpCheck} can test whether such packets reach it.
      */
     private static final int LARGE_TCP_BYTES = 1000;
 
@@ -256,9 +258,9 @@ public final class PacketSender {
         List<byte[]> padding = Collections.nCopies(PADDING_BYTES / status.length, status);
         Address earlier = largeTcpRecipient;
         sendRumors(TransportKind.TCP, to, ping(to, sequence), padding, 1);
-        // The recipient of a large TCP packet is remembered, so that this method can later test
-        // whether such packets reach it. The test ping is itself a large packet, so restore the
-        // previous recipient. Otherwise, each test would trigger another one.
+        // Sending a large TCP packet sets largeTcpRecipient, which later triggers a test ping to
+        // that address. Restore the previous value, so that this test ping does not trigger another
+        // one.
         largeTcpRecipient = earlier;
     }
 

@@ -182,10 +182,9 @@ public final class PropagationTracker {
 
     private void ask(TrackedMember member) {
         Holder holder = holder(member.id());
-        // The member is pinged until it confirms that it has this node's metadata. If the metadata
-        // is too large for UDP, a ping carries only its version number, which makes the member
-        // fetch it from this node. Omit that number from the first ping, so that members can get
-        // the metadata from each other instead of all fetching it here.
+        // Metadata that is too large for UDP is not mentioned in the first ping. Otherwise, all
+        // members would fetch it from this node at once, instead of getting it from each other.
+        // Later pings carry its version number, which makes the member fetch it.
         boolean isSmall = members.self().metadataBytes() <= sender.udpRoom();
         sender.pingWithoutProbe(member, holder.pings > 0 || isSmall);
         holder.pings++;
@@ -254,9 +253,10 @@ public final class PropagationTracker {
         }
 
         /**
-         * Returns the version of this node's metadata that the members must confirm. The result is
-         * capped at the node's latest version, because the version originally awaited may never be
-         * published. That happens if an update is reverted while the rate limit delays it.
+         * Returns the version of this node's metadata that the members must confirm. This is
+         * normally {@code version}. That version may never be published, however, if a metadata
+         * change is undone while it is waiting to be sent. The node's latest version is then
+         * sufficient.
          */
         private long neededVersion() {
             return Math.min(version, membership.localMember().latestVersion());

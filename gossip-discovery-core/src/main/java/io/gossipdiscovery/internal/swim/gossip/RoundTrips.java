@@ -17,8 +17,7 @@ import java.util.Map;
  *
  * <p>A probe may send several pings with the same sequence number, so a reply does not show which
  * of them it answers. The time is measured from the latest ping. Measuring from the first would
- * make a member look slow whenever a ping is lost. If a slow member answers every ping, its last
- * reply gives the true round-trip time.
+ * make a member look slow whenever a ping is lost.
  */
 public final class RoundTrips {
     /** The reply timeout as a multiple of the measured round-trip time. */

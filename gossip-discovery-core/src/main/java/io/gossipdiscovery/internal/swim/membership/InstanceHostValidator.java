@@ -11,13 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Rejects instances whose host, such as a loopback or link-local address, would mean a different
- * machine to the caller than to the node that announces the instance. Otherwise, whoever registers
- * an instance could make callers call their own machine, or the metadata service of their cloud.
+ * Rejects an instance if its host would lead callers to the wrong machine. For example, if a remote
+ * node announces {@code 127.0.0.1}, callers would connect to their own machine. With a link-local
+ * address, an attacker could direct them to their cloud's metadata service.
  *
- * <p>{@link Instance} checks the syntax of its values, and this class checks what depends on the
- * two nodes. Every instance passes both checks, whether it comes from a member, from the
- * application, from a client of a bridge or from another site. No DNS lookup takes place.
+ * <p>The check applies to every instance, whether it comes from a member, the application, a
+ * bridge's client or another site. It makes no DNS lookup. The syntax of the host is checked by
+ * {@link Instance}.
  *
  * @param owner the address of the node that announces the instance
  * @param here the address of the node that uses it, which may be the same node

@@ -17,8 +17,8 @@ final class JoinBurstDetector {
     private static final long MIN_NANOS = 3_000_000_000L;
 
     /**
-     * After a burst of joins, {@link #isGrowing} stays true for {@link #MIN_NANOS}, plus this time
-     * multiplied by the cluster size, up to {@link #MAX_NANOS}.
+     * In a larger cluster, {@link #isGrowing} stays true for longer after a burst of joins. This is
+     * the additional time per member.
      */
     private static final long NANOS_PER_MEMBER = 10_000_000L;
 

@@ -158,10 +158,10 @@ public final class LocalMember {
         int allowedDebt = isUrgent ? URGENT_CHANGE_BURST - CHANGE_BURST : 0;
         long waitNanos = changeLimit.waitNanos(1 - allowedDebt);
         if (!hasSameRecords) {
-            // The change affects site links or instances that this node announces for other
-            // processes. Those processes share this node's rate limit, so one that changes
-            // constantly could delay the updates of all others. To prevent that, send the change no
-            // later than CHANGE_NANOS after the previous one.
+            // Cap the delay if the change affects site links or instances that this node announces
+            // for other processes. All those processes share this node's rate limit. Without the
+            // cap, one process that changes constantly could exhaust the limit and hold up the
+            // updates of the others.
             waitNanos = Math.min(waitNanos, Math.max(0, sentNanos + CHANGE_NANOS - context.now()));
         }
         pending = new NodeMetadata(1, metadata().labels(), instances, held, links, problems);
@@ -198,9 +198,12 @@ public final class LocalMember {
     }
 
     /**
-     * Refutes a rumor that this node is SUSPECT, DEAD or LEFT. The rumor is not refuted if no peer
-     * can reach this node. If this node has been {@linkplain RejoinHandler out of contact} with the
-     * cluster, it first synchronizes its member list with a peer.
+     * Refutes a rumor that this node is SUSPECT, DEAD or LEFT. If this node has been {@linkplain
+     * RejoinHandler out of contact} with the cluster, it first synchronizes its member list with a
+     * peer.
+     *
+     * <p>If peers seem unable to reach this node's advertised address, the rumor is left unrefuted,
+     * because a node that nobody can call should not be listed as alive.
      */
     public void merge(Rumor.StatusRumor rumor) {
         if (rumor.about().generation() > self.id.generation()) {
@@ -304,8 +307,9 @@ public final class LocalMember {
     }
 
     /**
-     * Returns whether a {@link NodeId#generation} is far enough below {@link NodeId#MAX_GENERATION}
-     * that a node could override it with a higher one. This is false only for forged ids.
+     * Returns whether a node can still choose a higher {@link NodeId#generation} than the given
+     * one. This is false for values close to {@link NodeId#MAX_GENERATION}, which occur only in
+     * forged ids.
      */
     static boolean canBeExceeded(long generation) {
         return generation <= NodeId.MAX_GENERATION - MAX_GENERATION_STEP;

@@ -23,10 +23,9 @@ public final class Membership {
     static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     /**
-     * How long to remember a forged death report that cannot be refuted. To refute it, the affected
-     * node would need a higher {@link NodeId#generation} than the report names, but that number is
-     * already too close to the maximum. The time is short because the node counts as dead until the
-     * report is forgotten.
+     * How long to remember a forged death report whose {@link NodeId#generation} is close to the
+     * maximum. The affected node cannot refute such a report, because it cannot take a higher
+     * generation. It counts as dead until the report is forgotten, so this time is short.
      */
     private static final long IRREFUTABLE_SECONDS = 10;
 
@@ -289,9 +288,9 @@ public final class Membership {
                     }
                     member.status = rumor.status();
                     member.incarnation = rumor.incarnation();
-                    // A dead member is removed from the list once its death is forgetAfter old. Cap
-                    // the age that the rumor claims at half of that. If the member were removed at
-                    // once, an outdated ALIVE rumor could add it again.
+                    // A member is removed from the list after it has been dead for forgetAfter. The
+                    // rumor says how long ago the member died. Cap that time, so that the member is
+                    // not removed at once, which would let an outdated ALIVE rumor add it again.
                     startStatus(member, rumor, config.forgetAfter().toNanos() / 2);
                 });
     }
@@ -345,9 +344,9 @@ public final class Membership {
     }
 
     /**
-     * Returns whether a status rumor should be passed on to other nodes. Two kinds are not: a rumor
-     * with incarnation 0, which is only a local placeholder for an unknown sender, and a forged
-     * rumor that the real member could never refute.
+     * Returns whether a status rumor should be passed on to other nodes. Rumors with incarnation 0
+     * are not passed on, because this node creates them only to add an unknown sender to its own
+     * member list. Neither are forged rumors that the affected member could never refute.
      */
     private static boolean isWorthGossiping(Rumor.StatusRumor rumor) {
         return rumor.incarnation() > 0 && !isIrrefutable(rumor);

@@ -108,8 +108,8 @@ final class MetadataLimit {
     }
 
     /**
-     * Frees the metadata of DEAD and LEFT members, unless it is too small to count against the
-     * memory limit. The metadata is fetched again if the member returns.
+     * Frees memory by dropping the metadata of DEAD and LEFT members. It is fetched again if the
+     * member returns. Small metadata is kept, because it does not count against the memory limit.
      */
     private void dropMetadataOfDeadMembers() {
         for (TrackedMember member : members.all()) {

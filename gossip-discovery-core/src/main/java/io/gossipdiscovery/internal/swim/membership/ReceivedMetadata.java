@@ -28,11 +28,11 @@ public final class ReceivedMetadata {
     private ReceivedMetadata() {}
 
     /**
-     * Decodes and checks metadata.
+     * Decodes and validates a member's metadata.
      *
-     * @param here the address of the receiver
-     * @param dropped gets the reason for each part that is left out
-     * @return null if the bytes do not have the structure of metadata
+     * @param here the address of the node that has received the metadata
+     * @param dropped is called with the reason whenever an instance or another entry is omitted
+     * @return the metadata, or null if it is malformed
      */
     public static @Nullable NodeMetadata read(
             Rumor.Metadata rumor, Address here, Consumer<String> dropped) {

@@ -16,13 +16,12 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Handles the return of this node after it was out of touch with the cluster. Such a node cannot
- * know what it has missed, because the nodes that could tell it may have stopped meanwhile. It
- * therefore reports {@link EventsLost}, and does not refute a suspicion or its death before it has
- * synchronized its member list with a peer. Until then, callers prefer the instances of other
- * nodes.
+ * Handles the return of this node after it has lost contact with the cluster. The node cannot know
+ * what it has missed, so it reports {@link EventsLost}. It also synchronizes its member list with a
+ * peer before it announces that it is alive. Until that announcement, callers prefer the instances
+ * of other nodes.
  *
- * <p>A node was out of touch if it was declared dead, was isolated, was paused for long enough to
+ * <p>A node has lost contact if it was declared dead, was isolated, was paused for long enough to
  * be declared dead, or got no replies from at least half of the cluster.
  */
 public final class RejoinHandler {
@@ -33,10 +32,9 @@ public final class RejoinHandler {
     private static final long REPORT_INTERVAL_NANOS = 1_000_000_000L;
 
     /**
-     * After regaining contact with the cluster, this node synchronizes its member list before it
-     * announces that it is alive. It waits for that sync for at most {@code suspicion.minimum}
-     * divided by this number. Without a limit, a lost sync reply would keep the node silent until
-     * it is declared dead.
+     * The timeout for the member list sync after a loss of contact is {@code suspicion.minimum}
+     * divided by this number. This node waits for that sync before it announces that it is alive.
+     * Without a timeout, a lost reply would keep it waiting until it is declared dead.
      */
     private static final int WAIT_DIVISOR = 4;
 
@@ -101,9 +99,9 @@ public final class RejoinHandler {
             ended();
         }
         if (refutation != null) {
-            // The pause happened while this node was waiting for a member list sync before refuting
-            // a suspicion. Refute now, because a process that is starved of CPU may be declared
-            // dead before the sync completes.
+            // This node is waiting for a member list sync before it announces that it is alive.
+            // Stop waiting, because the process pause suggests a lack of CPU time. The node could
+            // be declared dead before the sync completes.
             caughtUp();
         }
     }

@@ -23,8 +23,8 @@ public final class Suspicion {
     public final Timer timer = new Timer();
 
     /**
-     * Whether callers should prefer other instances to those of the suspect. A report can be wrong,
-     * so this is set only after a refused connection, or once the suspicion has lasted for one
+     * Whether callers should avoid the suspect's instances. A new suspicion may be a false alarm,
+     * so this is set only once the suspect has refused a connection or has been suspected for one
      * probe timeout.
      */
     boolean isCredible;

@@ -60,8 +60,9 @@ public final class MessageCodec {
                     new Message.PublisherEnded(Codec.ANY_NODE, 0, 0));
 
     /**
-     * Maximum encoded size of an {@link EventItem} in bytes, without the name and payload of an
-     * event. It allows for the kind, the length, a node id and two numbers.
+     * An upper bound for the encoded size of an {@link EventItem}, in bytes. It covers a type tag,
+     * a length, a node id and two numbers. For a published event, the sizes of its name and payload
+     * must be added.
      */
     private static final int MAX_ITEM_BYTES = 2 + WireFormat.MAX_NODE_BYTES + 2 * 9;
 

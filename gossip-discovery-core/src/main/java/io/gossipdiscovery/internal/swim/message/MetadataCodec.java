@@ -360,12 +360,13 @@ public final class MetadataCodec {
         }
 
         /**
-         * Builds a rumor with the changes from version {@code base} to this metadata.
+         * Builds a rumor that updates a node's metadata from version {@code base} to the version in
+         * {@code whole}.
          *
          * @param withHead whether to include the node's labels and the instances that it runs
          *     itself
-         * @param keys identifies the held instances, site links and problems that have changed. The
-         *     rumor contains the current value of each, or a removal marker if it no longer exists
+         * @param keys the keys of the metadata records that have changed. The rumor contains the
+         *     current value of each record, or a removal marker if the record no longer exists
          */
         public Rumor.MetadataDelta delta(
                 Rumor.Metadata whole, long base, boolean withHead, Set<RecordKey> keys) {

@@ -19,7 +19,8 @@ public final class PacketPrefix {
     }
 
     /**
-     * Writes the prefix, so that a decrypted packet can be read like an unencrypted one.
+     * Writes the magic number, checksum and cluster tag, which encrypted packets omit. The
+     * decrypted packet can then be read like an unencrypted one.
      *
      * @param packet holds the decrypted bytes from offset {@link #BYTES}; modified in place
      */

@@ -54,9 +54,8 @@ public record RecordKey(int kind, String service, String site, String id)
     RecordKey readOrWrite(Codec codec) {
         return new RecordKey(
                 codec.int8(kind),
-                // The service name gets a higher size limit than other names. A key stores it
-                // unvalidated and in lower case, and some non-ASCII letters take more bytes in
-                // lower case.
+                // The service name may be longer than NAME_BYTES here. It has not been validated,
+                // and converting it to lower case can add bytes for some non-ASCII letters.
                 codec.text(service, Limits.VALUE_BYTES),
                 codec.text(site, Limits.NAME_BYTES),
                 codec.text(id, Limits.NAME_BYTES));

@@ -184,7 +184,8 @@ public sealed interface Rumor {
      *     runs itself, in encoded form; empty if unchanged
      * @param records the encoded {@linkplain RecordKey records} that have changed, and a
      *     {@linkplain RecordKey#REMOVAL removal marker} for each deleted record. A record describes
-     *     one held instance, site link or problem
+     *     a problem of the member, a link to another site, or an instance announced on behalf of
+     *     another process
      */
     record MetadataDelta(
             NodeId about, long base, long version, long hash, byte[] head, List<byte[]> records)

@@ -30,9 +30,8 @@ public final class Joiner {
     static final int MAX_ADDRESSES_PER_ROUND = 16;
 
     /**
-     * Dead members are pinged periodically in case they return. To limit that traffic in a large
-     * cluster, the pause between pings grows by one rejoin interval each time the cluster grows by
-     * this many members.
+     * Slows down the periodic pings to dead members in a large cluster. The pause between pings is
+     * {@code rejoinInterval * (1 + clusterSize / MEMBERS_PER_INTERVAL)}.
      */
     private static final int MEMBERS_PER_INTERVAL = 32;
 
@@ -95,8 +94,8 @@ public final class Joiner {
     public void memberChanged(MemberChange change) {
         Member after = change.after();
         if (!round.isSet() && (after == null || !after.status().isLive())) {
-            // The first rounds after startup ping many addresses at once. Advance the counter past
-            // them, because one missing member does not need such a burst.
+            // Skip any remaining startup rounds, each of which pings many addresses at once. Such a
+            // burst is not needed to find the one member that has just gone.
             rounds = Math.max(rounds, INITIAL_ROUNDS);
             startRoundIn(context.random().nextLong(pauseNanos()));
         }

@@ -74,10 +74,11 @@ final class MemberListCatchUp {
     }
 
     /**
-     * Handles the hash of a peer's member list, and returns whether to sync with that peer now. A
-     * sync is needed if the hash answers this class's latest ping and differs from this node's
-     * hash. While many nodes are joining and the peer's hash keeps changing, the sync is postponed
-     * up to {@link #MAX_POSTPONEMENTS} times.
+     * Compares the hash of a peer's member list with this node's, and returns whether to sync with
+     * that peer now. Only the peer that was last pinged for its hash is considered.
+     *
+     * <p>Different hashes normally call for a sync. While many nodes are joining, the sync is
+     * postponed until the peer's hash stops changing, but at most {@link #MAX_POSTPONEMENTS} times.
      */
     boolean hashReceived(NodeId node, long viewHash) {
         boolean areEqual = viewHash == members.viewHash();

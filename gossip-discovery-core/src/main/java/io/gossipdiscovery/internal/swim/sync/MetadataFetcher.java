@@ -26,8 +26,8 @@ final class MetadataFetcher {
     private static final int MAX_OWNERS_BY_UDP = 32;
 
     /**
-     * Maximum number of members whose metadata one TCP request asks for. The remaining metadata is
-     * requested when a later packet mentions its version again.
+     * Maximum number of members whose metadata one TCP request asks for. The metadata of any
+     * further members is requested when a later packet shows that this node still lacks it.
      */
     private static final int MAX_OWNERS_BY_TCP = 4_096;
 
@@ -56,9 +56,9 @@ final class MetadataFetcher {
     }
 
     /**
-     * Asks the sender of a packet for the metadata that this node lacks, for all members whose
-     * metadata the packet mentions only by version number, or by a delta that this node could not
-     * apply.
+     * Requests missing member metadata from the sender of a packet. This is needed if the packet
+     * contained only the version number of a member's new metadata, or a delta that this node could
+     * not apply.
      *
      * @param isUdpOnly if true, asks only for as many members as fit into a UDP request
      */

@@ -32,9 +32,9 @@ public final class Sync {
     private static final int MAX_BACKOFF = 5;
 
     /**
-     * When its member list differs from a peer's, this node normally postpones the sync while
-     * gossip is still delivering changes. It stops postponing once this many sync intervals have
-     * passed since its list was last equal to that of any peer.
+     * The maximum number of sync intervals for which a sync is postponed because gossip is still
+     * delivering changes. They are counted from the last time that this node's member list matched
+     * a peer's.
      */
     private static final int MAX_INTERVALS_WITHOUT_MATCH = 2;
 
@@ -91,11 +91,10 @@ public final class Sync {
             return;
         }
         boolean isAlone = members.live().isEmpty();
-        // If this node has no peers yet, a Pull message (a request for recent rumors) is a seed's
-        // answer to its first ping. Do not add the seed to the member list until it has also
-        // answered the sync request. Otherwise, all joining nodes would start probing a seed that
-        // is already busy, and might declare it dead. Once syncing has failed on every transport,
-        // add the seed anyway, because probing it can reveal the cause of the failure.
+        // A seed answers the first ping of a joining node with a Pull message. Do not add the seed
+        // as a member until it has answered the sync request too. Otherwise, many joining nodes
+        // would probe a busy seed and might declare it dead. If syncing keeps failing, add the seed
+        // anyway, because probes can reveal the cause.
         boolean waitsForReply =
                 isAlone
                         && packet.message() instanceof Message.Pull
@@ -154,10 +153,10 @@ public final class Sync {
 
     /**
      * Synchronizes the member list with the peer that reported this node as suspect or dead. This
-     * node waits for that sync before it refutes the report.
+     * node waits until its list is up to date before it announces that it is alive.
      *
-     * <p>The peer is also pinged, because it does not answer a sync request if both lists are
-     * already equal. In that case, the member list hash in its ack ends the wait.
+     * <p>The peer does not answer a sync request if both lists are already equal. To detect that
+     * case, this node also sends a ping, whose reply contains the hash of the peer's list.
      */
     private void syncBeforeRefuting(NodeId node) {
         attempts = 0;
@@ -260,9 +259,9 @@ public final class Sync {
         if (exchange != null && !membership.localMember().isLeaving()) {
             if (exchange.isAnsweredBy(packet, reply)) {
                 join.syncAnswered();
-                // A node that has been out of touch does not refute a suspicion until it has
-                // synchronized its member list, which this reply has just done. Let this node
-                // refute first, so that the answer sent below already says that it is alive.
+                // The member list is now up to date. If this node was waiting for that before
+                // refuting a suspicion, let it refute now. The answer sent below then already says
+                // that this node is alive.
                 members.rejoinHandler().viewConfirmed();
                 exchange.handleReply(packet, reply);
             }

@@ -21,8 +21,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * One exchange of member data, started by this node: requests the entries that differ, then sends
- * back those the peer lacks. Ignores replies that do not echo the request's random salt.
+ * One synchronization of the member list with a peer, started by this node. The node requests the
+ * entries that differ, and then sends back those that the peer lacks. The request contains a random
+ * number (the salt), and replies that do not repeat it are ignored.
  */
 final class SyncExchange {
     /**
@@ -140,9 +141,9 @@ final class SyncExchange {
                 }
             }
         }
-        // If the two nodes have different metadata under the same version number, one copy is
-        // probably forged. Prefer TCP in that case, so that the peer can compare the full content
-        // with its own copy. Over UDP, large metadata would be reduced to its version number.
+        // Prefer TCP if some metadata seems to be forged, that is, if the two nodes have different
+        // content under the same version number. The peer needs the full content to see the
+        // difference. Over UDP, only the version number is sent if the metadata is too large.
         send(packet.sender(), statuses, metadata, path == Path.ANY && forged.isEmpty());
     }
 

@@ -167,9 +167,9 @@ final class SyncResponder {
     private record Part(BitSet wholeBuckets, List<byte[]> rumors) {}
 
     /**
-     * Encodes the status of each member that the other node may lack, and the metadata of the live
-     * ones. After {@code maxMetadataBytes} of metadata, the remaining members get only a version
-     * number.
+     * Encodes the members that the other node may lack. The result contains each member's status
+     * and, if the member is live, its metadata. Metadata that no longer fits into {@code
+     * maxMetadataBytes} is replaced with its version number.
      */
     private List<byte[]> rumors(DifferingBucket difference, long maxMetadataBytes) {
         List<byte[]> rumors = new ArrayList<>();

@@ -158,8 +158,9 @@ final class ClusterDescriber {
     }
 
     /**
-     * Returns a hash of the state that can change without a catalog change, such as ejections and
-     * outliers. It lets the endpoint detect whether a client's last response is still current.
+     * Returns a hash of the information that the actuator endpoint reports in addition to the
+     * catalog, such as the instances that the load balancer avoids. The endpoint uses the hash to
+     * tell whether anything has changed since a client's previous request.
      */
     int version() {
         int hash = ended.values().stream().mapToInt(List::size).sum();
@@ -263,10 +264,9 @@ final class ClusterDescriber {
                             .toList()
                             .forEach(instances::add);
                 });
-        // Also list two kinds of service without local instances: those that this application has
-        // tried to call, and those that fail over to another site. Add the first kind only if the
-        // catalog has no instances under that name. For a name such as orders--west, it may have
-        // instances of another site.
+        // Add an empty list for each service that this application has tried to call but that has
+        // no instances in the catalog. Do the same for each service that fails over to another site
+        // and is not listed yet.
         Stream.concat(
                         tries.keySet().stream().filter(it -> catalog.all(it).isEmpty()),
                         catalog.services().stream()
@@ -455,8 +455,11 @@ final class ClusterDescriber {
     }
 
     /**
-     * The routing decision for one instance. The reason is null if it gets calls, and the ejection
-     * is null unless it is ejected.
+     * The routing decision for one instance.
+     *
+     * @param reason why the instance gets no calls, or null if it does get calls
+     * @param ejection the connection failures for which the instance is excluded from load
+     *     balancing, or null
      */
     private record Answer(@Nullable Reason reason, @Nullable Ejection ejection) {}
 

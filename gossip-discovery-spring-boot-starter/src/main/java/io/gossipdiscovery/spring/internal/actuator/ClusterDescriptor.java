@@ -124,8 +124,8 @@ public record ClusterDescriptor(
      * @param node gossip address of the node that announces the instance
      * @param since when this node saw the instance enter its current state
      * @param callable whether this application's load balancer may choose the instance now
-     * @param reason why routing leaves the instance out; null if it is callable, or dead and no
-     *     longer in the catalog
+     * @param reason why the instance gets no calls. Null for a callable instance, and for a dead
+     *     instance that is no longer in the catalog
      * @param override status that an operator set manually in this application's registry, or null
      * @param ended when and why the instance stopped, if its node is no longer a member
      * @param holder the bridge or agent that announces the instance, if the instance's process runs

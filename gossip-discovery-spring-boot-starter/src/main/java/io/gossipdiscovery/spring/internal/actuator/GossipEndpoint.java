@@ -82,10 +82,10 @@ public final class GossipEndpoint {
     }
 
     /**
-     * Explains a member, an instance or a service, or lists the targets for Prometheus.
+     * Explains a member, an instance or a service, or lists the scrape targets for Prometheus.
      *
-     * @param name {@code targets}, the address of a member, the name or id of an instance, or the
-     *     name of a service. If it fits several of them, the first counts
+     * @param name the word {@code targets}, the address of a member, the name or id of an instance,
+     *     or the name of a service. These meanings are tried in that order
      * @return a list of targets, an {@link ExplanationDescriptor} or a {@link ServiceDescriptor}.
      *     Null if the name is unknown
      */

@@ -30,10 +30,9 @@ public final class HealthGroupCheck extends StatusCheck {
     private static final String DEFAULT_GROUP = "readiness";
 
     /**
-     * The name of Spring Boot's readiness health indicator, which is ignored when the health group
-     * is evaluated. The registration already follows readiness events, and handles them before this
-     * indicator turns UP. If the indicator counted, it would keep the instance from being announced
-     * as ready at that point.
+     * The name of Spring Boot's readiness health indicator, which this check ignores. The instance
+     * is announced as ready in response to Spring's readiness event. At that moment, the indicator
+     * is not UP yet, so checking it would block the announcement.
      */
     private static final String READINESS_STATE = "readinessState";
 

@@ -77,7 +77,8 @@ public record SelfDescriptor(
     /**
      * Estimated times until an unresponsive member becomes suspect and until it is declared dead.
      *
-     * @param preset LOCAL or LAN; null if the failure detection settings match none of them
+     * @param preset the name of the predefined failure detection settings that this node uses
+     *     (LOCAL or LAN), or null if it uses custom settings
      */
     public record Detection(
             @Nullable String preset, long suspectAfterMillis, long removedAfterMillis) {

@@ -122,9 +122,11 @@ public record SitesDescriptor(
      * the proxy.
      *
      * @param name the site-qualified service name, such as {@code orders--west}
-     * @param failover whether the instances also take failover calls to the plain name, such as
-     *     {@code orders}. If so, {@code leftOut} refers to those calls
-     * @param leftOut how many of the instances get no calls from this application, by reason
+     * @param failover whether calls to the plain name, such as {@code orders}, can fail over to
+     *     these instances
+     * @param leftOut the number of instances that this application does not call, grouped by
+     *     reason. It describes calls to the plain name if {@code failover} is true, and calls to
+     *     the site-qualified name otherwise
      */
     public record ImportDescriptor(
             String name,
@@ -139,8 +141,8 @@ public record SitesDescriptor(
             Route route = routes.apply(failsOver ? first.service() : name);
             Map<Reason, Long> leftOut = new TreeMap<>();
             Map<CatalogEntry, Reason> reasons = failsOver ? route.remoteLeftOut() : route.leftOut();
-            // While a service is not failing over, its route does not say why the instances of
-            // other sites get no calls. Report STANDBY as the reason.
+            // Instances that are imported for failover get no calls until the service fails over.
+            // The Route gives no reason for leaving them out, so report them as STANDBY.
             Reason otherwise = failsOver && route.failover().isEmpty() ? Reason.STANDBY : null;
             for (CatalogEntry entry : all) {
                 Optional.ofNullable(reasons.getOrDefault(entry, otherwise))

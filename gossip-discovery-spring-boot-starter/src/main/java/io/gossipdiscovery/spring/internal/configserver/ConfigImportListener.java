@@ -17,10 +17,11 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Lets {@code spring.config.import=configserver:} find the Config Server through gossip. Another
- * registry, such as Eureka, may register its own Config Server lookup in a bootstrap initializer.
- * This class wraps that lookup, so it is implemented as a listener, which runs after those
- * initializers.
+ * Lets {@code spring.config.import=configserver:} find the Config Server through gossip.
+ *
+ * <p>Another registry, such as Eureka, may register its own Config Server lookup in a bootstrap
+ * initializer. To wrap that lookup, this class must run after all bootstrap initializers. That is
+ * why it is a listener.
  */
 public final class ConfigImportListener implements ApplicationListener<ApplicationStartingEvent> {
     @Override

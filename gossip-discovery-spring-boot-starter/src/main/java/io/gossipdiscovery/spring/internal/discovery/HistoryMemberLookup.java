@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Finds the member to name when an event about an instance, such as its ejection by the load
- * balancer, is written to the node's history.
+ * Finds the cluster member to which a service instance belongs. The node's history needs that
+ * member in order to record an event about the instance, such as its removal from load balancing.
  */
 public final class HistoryMemberLookup {
     private HistoryMemberLookup() {}

@@ -53,7 +53,8 @@ public final class ServiceInstances {
     }
 
     /**
-     * Returns the instances to call. The list is the same object for the same route.
+     * Converts the instances of a route to Spring Cloud's {@link ServiceInstance} type. The result
+     * is cached, so repeated calls with the same route return the same list object.
      *
      * @param name the name that was looked up, such as {@code orders--east}, which may differ from
      *     the service name of the instances

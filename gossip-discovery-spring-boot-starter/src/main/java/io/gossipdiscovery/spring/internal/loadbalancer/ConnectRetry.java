@@ -61,9 +61,9 @@ public final class ConnectRetry {
      * Runs {@code first}. If that attempt could not connect and the request may be repeated, runs
      * {@code second}.
      *
-     * <p>The exception of a failed attempt is always removed from {@link #failedConnections}. This
-     * matters if the call was made by an interceptor of another call. The exception then propagates
-     * to that outer call, which would otherwise find it in the map and be retried too.
+     * <p>Calls can be nested, for example when an interceptor fetches a token. A failure of the
+     * inner call must not cause a retry of the outer call, so each exception is removed from {@link
+     * #failedConnections} before it is rethrown.
      */
     <T, E extends Exception> T send(boolean mayRepeat, Attempt<T, E> first, Attempt<T, E> second)
             throws E {

@@ -36,8 +36,8 @@ public final class FailoverHeader {
     private FailoverHeader() {}
 
     /**
-     * Returns the header value for a call to an instance of another site, which is the service
-     * name. Returns null for a local instance.
+     * Returns the value of the failover header for a call to the given instance. The value is the
+     * service name if the instance runs in another site, and null otherwise.
      */
     static @Nullable String valueFor(@Nullable ServiceInstance instance) {
         return instance != null && ServiceInstances.isRemote(instance)
@@ -61,8 +61,9 @@ public final class FailoverHeader {
     }
 
     /**
-     * Returns whether an outgoing request already has a {@code Gossip-Failover} header that names
-     * this service. That happens when a gateway forwards a request that came from another site.
+     * Returns whether an outgoing request is a call to the given service that has already failed
+     * over from another site, as shown by its {@code Gossip-Failover} header. A gateway keeps that
+     * header when it forwards such a call.
      */
     static boolean isOn(Request<?> request, String service) {
         RequestData data = GatewayAttempts.dataOf(request);

@@ -97,8 +97,8 @@ final class GatewayAttempts {
     }
 
     /**
-     * Returns the addresses that a gateway has already tried for a request, or an empty list for a
-     * request of any other client.
+     * Returns the addresses to which the gateway has already tried to forward a request. The list
+     * is empty if the request is not being sent by a gateway.
      */
     static List<Target> tried(Request<?> request) {
         RequestData data = dataOf(request);
@@ -114,8 +114,9 @@ final class GatewayAttempts {
     }
 
     /**
-     * Returns the attempt that is about to be sent to the URL. Returns null if the route has no
-     * load balancer, or if a filter has changed the address.
+     * Returns the gateway's current attempt to forward a request, provided that the URL still
+     * points to the instance that the load balancer chose. Returns null if a filter has changed the
+     * address, or if the route has no load balancer.
      */
     static @Nullable Attempt to(URI url, Map<String, Object> attributes) {
         Attempt latest = latest(attributes);

@@ -44,9 +44,9 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     private final ServiceInstanceListSupplier rules;
 
     /**
-     * A fast path that refreshes the list of instances without running the application's supplier
-     * chain. It is set once a lookup has shown that the chain neither filters instances nor uses
-     * another registry, and is null otherwise.
+     * A fast path that refreshes the list of instances without calling the application's instance
+     * suppliers ({@link #rules}). It is null unless a lookup has shown that those suppliers neither
+     * filter instances nor use another registry.
      */
     private volatile @Nullable Mono<Void> updateWithoutRules;
 
@@ -67,8 +67,9 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
         this.lookup = lookup;
         this.reporter = reporter;
         ServiceInstanceListSupplier inner = supplier;
-        // Bypass Spring's retry, caching and zone suppliers. Compare exact classes, because a
-        // subclass may filter instances in its own way and must still be called.
+        // Bypass Spring's retry, caching and zone suppliers, because the Caller does their work.
+        // Compare exact classes, because a subclass may filter instances in its own way and must
+        // still be called.
         while (inner.getClass() == RetryAwareServiceInstanceListSupplier.class
                 || inner.getClass() == CachingServiceInstanceListSupplier.class
                 || inner.getClass() == ZonePreferenceServiceInstanceListSupplier.class) {
@@ -159,9 +160,12 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     }
 
     /**
-     * Runs the chain of {@code ServiceInstanceListSupplier}s again if {@code offer} selects more
-     * instances than {@code previous} does. Otherwise it completes empty, because suppliers may be
-     * stateful and must not run twice on the same list.
+     * Runs the chain of {@code ServiceInstanceListSupplier}s again on a larger set of instances.
+     * Completes empty if the new set is no larger, because suppliers may be stateful and must not
+     * run twice on the same list.
+     *
+     * @param offer selects the instances for this run
+     * @param previous selected the instances for the previous run
      */
     private Mono<List<ServiceInstance>> ifWider(Question question, Offer offer, Offer previous) {
         return lookup.offer(offer, question.staysInSite).size()

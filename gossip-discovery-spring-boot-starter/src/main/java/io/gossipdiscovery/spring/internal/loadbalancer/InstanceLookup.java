@@ -51,10 +51,9 @@ public final class InstanceLookup {
     private final ThreadLocal<Query> current = new ThreadLocal<>();
 
     /**
-     * The lookups in progress that ask for fallback instances as well as the preferred ones. If a
-     * {@code ServiceInstanceListSupplier} switches threads, {@link #current} cannot tell which
-     * lookup it belongs to. The supplier then gets the widest selection of instances that any
-     * lookup in this set asks for.
+     * The running lookups that also ask for fallback instances. This set is used if a {@code
+     * ServiceInstanceListSupplier} switches threads, so that the thread-local {@link #current} is
+     * not available. The supplier then gets enough instances to satisfy any of these lookups.
      */
     private final Set<Query> widerQueries = ConcurrentHashMap.newKeySet();
 
@@ -67,9 +66,10 @@ public final class InstanceLookup {
         final boolean staysInSite;
 
         /**
-         * An action that refreshes the service's instances cheaply. The lookup sets this field, so
-         * that the load balancer can use the action for later calls. It is set only if all
-         * instances come from gossip or static configuration, and is null otherwise.
+         * A shortcut with which the load balancer can refresh the service's instances without going
+         * through Spring's instance list supplier. The discovery client wrapper stores it here
+         * while it handles this query. Null if instances may come from a source other than gossip
+         * or static configuration.
          */
         volatile @Nullable Mono<Void> quickUpdate;
 
@@ -82,8 +82,9 @@ public final class InstanceLookup {
     /**
      * Creates the lookup for one service.
      *
-     * @param merger null unless an extension merges the list of another registry
-     * @param cacheTime how long the load balancer keeps the list of another registry
+     * @param merger merges the instances found through gossip with those of another registry, such
+     *     as Eureka. Null if no extension provides a merger
+     * @param cacheTime how long the load balancer caches the other registry's instances
      */
     public InstanceLookup(
             GossipNode node,
@@ -101,9 +102,9 @@ public final class InstanceLookup {
     /**
      * Subscribes to an instance supplier, and returns the first list that it emits.
      *
-     * <p>The query tells the discovery client behind the supplier which instances to return, for
-     * example only the preferred ones. It is passed in a thread-local, so it is lost if the
-     * supplier switches threads. The client then returns enough instances for every query in
+     * <p>The query tells the supplier's discovery client which instances to return, for example
+     * only the preferred ones. It is passed in a thread-local. If the supplier switches threads,
+     * the client cannot tell which query it is serving, so it uses the broadest of the queries in
      * progress.
      */
     Mono<List<ServiceInstance>> ask(Supplier<Flux<List<ServiceInstance>>> supplier, Query query) {
@@ -117,8 +118,9 @@ public final class InstanceLookup {
                 try {
                     Flux.defer(supplier)
                             .next()
-                            // Clear the thread-local before emitting the result. The HTTP call may
-                            // follow on this thread, and its own lookups must not see this query.
+                            // Remove the query from the thread-local before emitting the result.
+                            // The subscriber may make its HTTP call on this thread, and any
+                            // instance lookup during that call would otherwise reuse the query.
                             .doOnEach(any -> close(query))
                             .doOnCancel(() -> widerQueries.remove(query))
                             .subscribe(subscriber);
@@ -159,9 +161,9 @@ public final class InstanceLookup {
     }
 
     private void use(List<ServiceInstance> found) {
-        // Find out whether the instances came from gossip by comparing them with gossip's list.
-        // Skip the comparison while the node is joining: it would block, and the instances must
-        // have come from another discovery client.
+        // The instances came from gossip if the gossip client returns the same list. Do not ask
+        // that client while the node is still joining, because the call would block. Instances
+        // found at that stage came from another discovery client anyway.
         if (node.isCatalogReady(service.service())
                 && found.equals(gossip.getInstances(service.service()))) {
             service.useGossip(node.catalog());
@@ -171,8 +173,9 @@ public final class InstanceLookup {
     }
 
     /**
-     * Wraps the application's discovery client, so that lookups of this service take the load
-     * balancing state into account. Lookups of other services are passed through.
+     * Wraps the application's discovery client, so that a lookup of this service returns the
+     * instances that the load balancer should choose from. For example, it normally omits instances
+     * to which this application cannot connect. Lookups of other services are passed through.
      */
     public DiscoveryClient wrap(DiscoveryClient client) {
         String name = service.service();
@@ -272,10 +275,10 @@ public final class InstanceLookup {
     }
 
     /**
-     * Returns a replacement for {@code update} that reads the catalog directly where it can. This
-     * bypasses the reactive client, which is slow for large services because it emits instances one
-     * by one. Returns null if the client may have sources other than gossip and static
-     * configuration.
+     * Returns a {@code Mono} that refreshes the service's instances directly from the catalog, and
+     * falls back to {@code update} if it cannot. This bypasses the reactive client, which is slow
+     * for large services because it emits instances one by one. Returns null if the client may have
+     * sources other than gossip and static configuration.
      */
     private @Nullable Mono<Void> quickUpdate(ReactiveDiscoveryClient client, Mono<Void> update) {
         if (client.getClass() != ReactiveCompositeDiscoveryClient.class) {

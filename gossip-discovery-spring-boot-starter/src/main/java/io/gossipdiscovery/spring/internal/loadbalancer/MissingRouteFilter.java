@@ -73,8 +73,9 @@ public final class MissingRouteFilter implements WebFilter {
     }
 
     /**
-     * Returns the service with this name if it exists or has existed. Other names are ignored,
-     * because any client can choose the request path.
+     * Returns the name of the current or former service that matches a segment of the request path,
+     * or empty if there is none. This keeps clients from having failures recorded for made-up
+     * services by requesting arbitrary paths.
      */
     private Optional<String> knownService(String name) {
         Stream<String> ended =

@@ -30,8 +30,8 @@ public final class InitialViewWaiter {
     private static final Duration MIN_WAIT = Duration.ofSeconds(2);
 
     /**
-     * Replaces {@link #MIN_WAIT} once a peer has answered. It is then worth letting service lookups
-     * wait longer, because that peer's member list is about to arrive.
+     * The minimum time that service lookups wait for the cluster once a peer has answered. It is
+     * longer than {@link #MIN_WAIT}, because that peer's member list is about to arrive.
      */
     private static final long MIN_NANOS_WITH_PEER = TimeUnit.SECONDS.toNanos(5);
 
@@ -76,7 +76,8 @@ public final class InitialViewWaiter {
     }
 
     /**
-     * Returns whether {@link #await} returns at once on any thread.
+     * Returns whether the wait for the cluster's member list is over, so that {@link #await} would
+     * not block.
      *
      * @param service the service that is looked up, or null if the caller asks for all of them
      */
@@ -109,9 +110,9 @@ public final class InitialViewWaiter {
     }
 
     /**
-     * Returns whether an empty lookup result is unreliable because a seed has not been reached yet.
-     * The node may then know only peers that have also just started. This never applies on
-     * loopback, where most default seeds are unused.
+     * Returns whether the service may seem to have no instances only because this node has not
+     * reached all seeds yet. Always false for a node on a loopback address. Its default seeds are a
+     * range of local ports, most of which never answer.
      */
     private boolean isInDoubt(@Nullable String service) {
         return node.isRunning()

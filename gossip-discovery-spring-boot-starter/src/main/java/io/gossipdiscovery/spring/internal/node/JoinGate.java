@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Decides whether a starting application may report readiness. If it did so before joining the
- * cluster, a rollout would remove the old instances while callers cannot find the new ones.
+ * Decides whether a starting application may report that it is ready. The application should join
+ * the cluster first. Otherwise, a rollout would stop the old instances before callers can find the
+ * new ones.
  *
- * <p>A seed that does not reply delays readiness only for a limited time, because its DNS entry may
- * be stale. In contrast, {@code join.ready-seeds} lists nodes that a platform such as Kubernetes
- * knows to be ready. While there are such nodes, the application waits without a time limit until
- * it has joined one of them.
+ * <p>The wait for ordinary seeds has a time limit, because their DNS entries may be stale. There is
+ * no time limit while {@code join.ready-seeds} resolves to any nodes, because a platform such as
+ * Kubernetes has confirmed that those nodes are ready.
  *
  * <p>This class has no clock and does no I/O.
  */
@@ -23,8 +23,9 @@ final class JoinGate {
     static final Duration SEED_WAIT = Duration.ofSeconds(30);
 
     /**
-     * How long DNS may keep reporting that no node is ready after one has become ready. The DNS
-     * server of Kubernetes caches that response for 30 s, and the JVM asks again only every 10 s.
+     * How long to distrust a DNS response which says that the cluster has no ready node. The
+     * response may be outdated, because the DNS server of Kubernetes caches it for 30 s, and the
+     * JVM caches it too.
      */
     static final Duration STALE_DNS = Duration.ofSeconds(35);
 
@@ -51,10 +52,11 @@ final class JoinGate {
         boolean hasUnexplainedSeed();
 
         /**
-         * Returns whether the node has instances and peers, but no peer has reached its advertised
-         * address. If {@code join.ready-seeds} resolves to other nodes, one of those must have
-         * reached it. Any other peer is not enough, because new nodes behind the same NAT may be
-         * reachable only by each other.
+         * Returns whether this node has registered instances and has found peers, but no peer has
+         * been able to contact it at its advertised address.
+         *
+         * <p>If {@code join.ready-seeds} resolves to other nodes, only contact from those nodes
+         * counts. Any other peer might be behind the same NAT as this node.
          */
         boolean isUnreachable();
     }
@@ -86,9 +88,8 @@ final class JoinGate {
      * Creates a gate that decides when a starting application may become ready. Each start needs a
      * new gate.
      *
-     * @param isAutomatic if false, only the setting {@code join.ready-seeds} can delay readiness.
-     *     If true, the application also waits for seeds that do not reply, and for a peer to reach
-     *     this node
+     * @param isAutomatic whether to delay readiness while the seeds do not reply, or while no peer
+     *     can reach this node. The setting {@code join.ready-seeds} applies in either case
      * @param now the time since the start of the node
      */
     JoinGate(boolean isAutomatic, Duration now) {

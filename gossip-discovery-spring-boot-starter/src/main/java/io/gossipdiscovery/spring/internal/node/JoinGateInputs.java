@@ -52,9 +52,9 @@ record JoinGateInputs(GossipDiscovery node, List<String> readySeeds) implements 
 
     @Override
     public boolean hasUnexplainedSeed() {
-        // Resolve the configured seeds again, because the node's cached addresses can be 30 s old.
-        // For seeds from SeedSource beans, use the cached addresses. The node lists the configured
-        // seeds first, so skip() leaves only the seeds from those beans.
+        // Resolve the seeds from the configuration again, because their cached addresses can be 30
+        // s old. Then add the cached addresses from SeedSource beans, which follow the configured
+        // seeds in the node's list.
         return Stream.concat(
                         SeedLists.lookUp(NodeAccess.inspect(node).config().seeds()).stream(),
                         NodeAccess.inspect(node).seeds().stream()

@@ -160,10 +160,10 @@ final class ApplicationInstance {
     }
 
     /**
-     * Returns whether other nodes can connect to the address that a server listens on. This is
-     * assumed if the local node advertises a loopback address. Otherwise, the server's address must
-     * be neither loopback nor link-local, and the node must advertise an address of this machine
-     * rather than that of a NAT.
+     * Returns whether other nodes can connect to the address that a server listens on. They cannot
+     * if it is a loopback or link-local address, or if this node is behind a NAT. If this node
+     * itself advertises a loopback address, the whole cluster runs on this machine, so any address
+     * is accepted.
      */
     static boolean isReachable(Address server, Address node) {
         return node.isLoopback()

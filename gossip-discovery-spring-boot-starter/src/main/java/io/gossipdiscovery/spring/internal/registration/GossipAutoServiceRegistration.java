@@ -150,9 +150,9 @@ public final class GossipAutoServiceRegistration
     }
 
     /**
-     * Takes the application out of service. A ready application first drains for the same grace
-     * period as after a failed health check, so that calls still succeed if all instances of a
-     * service refuse traffic for a moment.
+     * Takes the application out of service. If it is UP, it first becomes DRAINING for a grace
+     * period, during which it is called only as a last resort. This keeps a service available if
+     * all its instances refuse traffic for a moment.
      */
     private synchronized void refuseTraffic() {
         if (readiness == InstanceStatus.STARTING) {

@@ -28,8 +28,9 @@ final class HealthStatusTracker {
     static final int GRACE_SECONDS = 10;
 
     /**
-     * How many seconds after its last successful health check an instance is reported as DOWN if
-     * its checks hang instead of failing. This allows for five consecutive timeouts.
+     * The grace period for an instance whose health checks hang instead of failing, in seconds
+     * since its last successful check. It allows for five consecutive timeouts. Afterwards, the
+     * instance is reported as DOWN.
      */
     static final int HANGING_GRACE_SECONDS = 5 * TIMEOUT_SECONDS;
 

@@ -44,9 +44,9 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     private boolean isFromSettings;
 
     /**
-     * If the application defines its own registration bean, this is the service instance that the
-     * bean originally contained. Each start of the context begins with this value, so that changes
-     * made by an earlier start, such as filling in the port, do not carry over.
+     * The original instance from the application's own registration bean, if it defines one. The
+     * registration is rebuilt from this value whenever the context starts, so that a restart does
+     * not keep old values such as the previous port.
      */
     private @Nullable Instance given;
 

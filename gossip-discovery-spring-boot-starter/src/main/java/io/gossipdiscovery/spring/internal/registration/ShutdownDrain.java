@@ -46,8 +46,8 @@ public final class ShutdownDrain implements SmartLifecycle {
      * Creates the bean that delays shutdown while callers switch to other instances.
      *
      * @param limit maximum delay; 0 means no delay
-     * @param child the registration of a child context, which drains only its own instances. Null
-     *     in the context that owns the node
+     * @param child in a child application context, the bean that registers that context's
+     *     instances. Only those instances are then drained. Null in the context that owns the node
      */
     public ShutdownDrain(
             GossipNode node,

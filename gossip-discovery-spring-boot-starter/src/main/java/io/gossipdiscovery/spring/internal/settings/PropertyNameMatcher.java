@@ -130,10 +130,10 @@ final class PropertyNameMatcher {
     }
 
     /**
-     * Returns whether this unknown property was probably meant to be a security setting. Under
-     * {@code gossip.discovery}, it is usually enough that the name contains a security-related
-     * word. Any other name must closely resemble a real security setting, because the property may
-     * belong to the application or to another library.
+     * Returns whether this unknown property is probably a misspelled security setting. If its name
+     * starts with {@code gossip.discovery}, a security-related word in the name is usually enough.
+     * The test is stricter for properties without that prefix, because they may belong to the
+     * application or to another library.
      */
     boolean meansSecurity(String value) {
         if (identity().endsWith("verifyname") && value.contains("{service}")) {
@@ -187,8 +187,8 @@ final class PropertyNameMatcher {
     }
 
     /**
-     * Returns a penalty for suggesting a setting that differs from the user's property name in
-     * whether it takes a list index. The penalty decides between similar settings, such as {@code
+     * Returns a penalty if the user's property name has a list index but the setting takes none, or
+     * vice versa. The penalty decides which of two similar settings to suggest, such as {@code
      * service-name} and {@code services[0].name}.
      */
     private int indexCost(KnownSetting setting) {

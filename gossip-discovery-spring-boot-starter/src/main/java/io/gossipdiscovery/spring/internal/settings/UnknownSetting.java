@@ -25,14 +25,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A property that looks like one of our settings, but that nothing reads. The property's value is
- * not stored, because it may be a secret.
+ * A property that looks like one of this library's settings, but that nothing reads. The property's
+ * value is not stored, because it may be a secret.
  *
  * @param name the name as it was written
  * @param source the name of its property source
- * @param nearest the setting that was probably meant, in the spelling that this source needs
+ * @param nearest the setting that was probably meant, formatted for that property source, for
+ *     example as an environment variable
  * @param isSecurity whether a security setting was meant
- * @param identity a text that is the same for each spelling of the name
+ * @param identity the name in lower case without separators or list indexes, used to avoid
+ *     duplicate warnings
  */
 record UnknownSetting(
         String name, String source, String nearest, boolean isSecurity, String identity) {
@@ -177,9 +179,9 @@ record UnknownSetting(
         }
 
         /**
-         * Returns whether Spring Boot would bind this property to the given setting. It tests a
-         * property source with only this entry, which avoids duplicating the rules of relaxed
-         * binding.
+         * Returns whether the property name that the user wrote is a valid spelling of the given
+         * setting. To apply Spring Boot's own relaxed binding rules, this method puts the property
+         * into an empty property source and looks the setting up there.
          */
         boolean isBoundTo(KnownSetting setting) {
             if (!name.startsWith(prefix)
@@ -208,9 +210,10 @@ record UnknownSetting(
                                                         "["
                                                                 + indexes.get(indexes.size() - 1)
                                                                 + "]"));
-                // Any name below a map setting is valid, unless the entry looks like the encryption
-                // key. Wrong YAML indentation could put that key into a metadata map, which would
-                // publish it.
+                // A setting of type Map, such as the metadata, accepts entries with any name.
+                // Reject only an entry that looks like the cluster's encryption key. Wrong YAML
+                // indentation could move that secret into the metadata, where it would be
+                // published.
                 case MAP ->
                         alone.containsDescendantOf(real) == ConfigurationPropertyState.PRESENT
                                 && !written.isKey(value());

@@ -4,13 +4,13 @@ package io.gossipdiscovery.bridge.internal.access;
  * The identity and the permissions of an HTTP client. Clients that use the same token count as one
  * party, and the bridge's limits are shared fairly among the parties.
  *
- * @param name identifies a token without revealing it, or is the client's IP address on a port
- *     without tokens
- * @param credential the hash of the token, or an empty string. Unlike the name, it is always unique
- *     to the token, and it never leaves the bridge
+ * @param name a label for the token that does not reveal it, or the client's IP address if the port
+ *     requires no token
+ * @param credential the hash of the token, or an empty string if there is no token. Two tokens may
+ *     have the same name, but not the same hash. The hash never leaves the bridge
  * @param mayRegister the services that the client may register and change
- * @param maySetTags whether the client's instances may have Consul tags, from which proxies create
- *     routes for any host and path
+ * @param maySetTags whether the client's instances may have Consul tags. Proxies create routes from
+ *     tags, so this permission lets a client attract the requests for any host and path
  */
 public record Party(
         String name, String credential, ServicePatterns mayRegister, boolean maySetTags) {

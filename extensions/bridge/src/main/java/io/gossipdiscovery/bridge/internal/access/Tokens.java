@@ -143,9 +143,9 @@ public final class Tokens {
         if (!parts.matches()) {
             throw wrongLine(line, "must be 'TOKEN read' or 'TOKEN register orders,stock-*'.");
         }
-        // A client is identified by a name that is derived from the hash of its token. Others can
-        // see that name and could use it to guess a short token offline. For a short token, hash
-        // its permissions instead.
+        // The client's name is not secret, and normally contains part of the token's hash. An
+        // attacker could use that hash to find a short token by brute force. The name for a short
+        // token is therefore derived from the token's permissions.
         String name = Party.TOKEN_PREFIX + hash(isWeak(token) ? rights : token).substring(0, 8);
         ServicePatterns services =
                 parts.group(1) == null

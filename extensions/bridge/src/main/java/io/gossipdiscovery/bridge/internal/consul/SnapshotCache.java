@@ -38,8 +38,9 @@ final class SnapshotCache {
     static final String ALL = "";
 
     /**
-     * Maximum number of removed services whose Consul index is remembered. At the limit, the least
-     * recently used one falls back to the initial index.
+     * The maximum number of removed services for which this cache remembers the Consul index (the
+     * version number in a response). For a service that is no longer remembered, it reports the
+     * index with which it started.
      */
     private static final int MAX_ENDED = 4096;
 
@@ -61,8 +62,8 @@ final class SnapshotCache {
     private final Map<String, IndexedSnapshot> lists = new HashMap<>();
 
     /**
-     * The Consul index at which each removed service disappeared, keyed by snapshot name. For the
-     * snapshots that list all services, this map holds the index of their latest change.
+     * Maps the cache key of a removed service to the Consul index of its removal. Also maps the
+     * cache key of each list of services to the index of that list's latest change.
      */
     private final Map<String, Long> ended = new LruMap<>(MAX_ENDED);
 

@@ -98,9 +98,9 @@ final class DnsZone {
      * known datacenter.
      */
     private @Nullable String siteAtEnd(List<String> labels) {
-        // The last label can be a datacenter only if it stands alone or follows a keyword such as
-        // "service", as in orders.service.west. The position has to decide, because a datacenter
-        // may itself be named "service" or "addr".
+        // A datacenter may itself be named "service" or "addr", so its name is not enough to
+        // recognize it. Treat the last label as a datacenter only if it follows such a keyword, as
+        // in orders.service.west, or if it is the only label.
         return labels.size() == 1
                         || labels.size() > 1 && KIND.matcher(last(front(labels))).matches()
                 ? datacenters.siteOf(last(labels))

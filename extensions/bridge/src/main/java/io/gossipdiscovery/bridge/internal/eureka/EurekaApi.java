@@ -84,8 +84,8 @@ public final class EurekaApi implements RequestHandler {
      * Starts the timers, catalog watchers and background threads. Closing the returned subscription
      * stops the watchers and threads; the timers stop with the event loop.
      *
-     * @param access tells which services the access tokens may register. A warning is logged if a
-     *     service is copied from a Eureka server but no token may register it at this bridge
+     * @param access the bridge's access rules. They are used to warn if a service that is copied
+     *     from a Eureka server would not be allowed to register at this bridge
      */
     public Subscription start(AccessCheck access) {
         List<Subscription> parts = new ArrayList<>();

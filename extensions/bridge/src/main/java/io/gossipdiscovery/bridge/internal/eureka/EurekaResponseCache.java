@@ -113,9 +113,8 @@ final class EurekaResponseCache {
     Response delta(EurekaResponseWriter format) {
         refresh();
         List<RecentChanges.Change> recent = changes.list(System.nanoTime());
-        // The number of recent changes is sufficient as a cache key. The cache is cleared for each
-        // new catalog, and until then changes can only expire. The same number therefore means the
-        // same changes.
+        // The size of the list is sufficient as a cache key. The cache is cleared whenever the
+        // catalog changes, and in between, the list only shrinks as old entries expire.
         return keptAnswer(
                 new Key("delta", String.valueOf(recent.size()), format),
                 () -> delta(recent, format));
@@ -307,9 +306,9 @@ final class EurekaResponseCache {
         if (entry.site().isEmpty()) {
             return it;
         }
-        // Eureka clients look instances up by VIP address. Do not keep the VIPs of an instance from
-        // another site, which could attract calls meant for local instances. Use the VIPs of the
-        // service's local instances, or else the service name.
+        // Eureka clients look up instances by a logical name, the VIP address. The VIP addresses
+        // that another site has chosen could attract calls meant for local instances. Replace them
+        // with those of the service's local instances, or with the service name if there are none.
         EurekaRegistration remote = it;
         for (Map.Entry<EurekaField, ServiceAliases> field : vips.entrySet()) {
             List<String> inherited = field.getValue().of(service, entry);

@@ -47,9 +47,8 @@ final class RecentChanges {
     private final Map<Object, Change> deleted = new LinkedHashMap<>();
 
     /**
-     * Limits the number of deleted instances that are remembered. They are counted for each client
-     * or site link that they came from. At the limit, the oldest deletion in the largest of these
-     * groups is forgotten.
+     * Limits the number of deleted instances that are remembered. At the limit, the client or
+     * remote site with the most deleted instances loses its oldest entry.
      */
     private final FairLimit<Object> deletions =
             new FairLimit<>(InstanceQuota.TOTAL, deleted::remove);

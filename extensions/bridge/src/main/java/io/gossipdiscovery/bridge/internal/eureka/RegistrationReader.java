@@ -121,8 +121,8 @@ public final class RegistrationReader {
      * {@link Instance}, such as one with a line break, is stored separately and shown only to
      * Eureka clients.
      *
-     * @param maySetTags whether entries may become Consul tags. If not, tag entries are also shown
-     *     only to Eureka clients
+     * @param maySetTags whether the client may set Consul tags through metadata entries such as
+     *     {@code tag.1}. If false, those entries are treated like invalid ones
      */
     static EurekaRegistration withMetadata(
             EurekaRegistration registration, Map<String, String> more, boolean maySetTags) {

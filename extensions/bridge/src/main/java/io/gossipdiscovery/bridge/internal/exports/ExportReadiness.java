@@ -92,12 +92,11 @@ final class ExportReadiness {
 
     /**
      * Returns whether this node seems to be separated from the applications of its cluster, for
-     * example by a wrong key or a firewall. That is assumed if two conditions hold. First, the node
-     * sees no instance of any exported service. Second, one of its seeds is not a member, or all
-     * live members are link nodes (nodes that connect to other sites).
+     * example by a wrong key or a firewall. Such a node sees no instance of any exported service.
+     * In addition, its member list lacks a seed or has no live application.
      *
-     * <p>A link node that has just joined is mistaken for an application until its links are known.
-     * This check is therefore repeated while {@link #isNew} is true.
+     * <p>Any member without links to other sites counts as an application. A new member may not
+     * have announced its links yet, so this check is repeated while {@link #isNew} is true.
      */
     private boolean isOnIsland() {
         return !node.self().address().isLoopback()
@@ -109,9 +108,9 @@ final class ExportReadiness {
     }
 
     /**
-     * Returns whether this node may be the only node of its site by design. That is assumed if it
-     * has a loopback address and itself announces an instance of this site. For such a node, having
-     * no peers does not indicate a network fault.
+     * Returns whether this site seems to be a single-node setup, in which having no peers is
+     * normal. That is assumed if this node has a loopback address and announces at least one
+     * instance that is not imported from another site.
      */
     private boolean isSiteOfOneNode() {
         return node.self().address().isLoopback()
@@ -160,8 +159,9 @@ final class ExportReadiness {
     }
 
     /**
-     * Returns the time in nanoseconds at which this node last became ready to export. A different
-     * value shows that the node was not ready in between, for example during a partition.
+     * Returns the time in nanoseconds at which this node last became ready to export. If two calls
+     * return different values, readiness was interrupted between them, for example by a network
+     * partition.
      */
     long period() {
         return learnedNanos;

@@ -56,18 +56,16 @@ public final class Exporter implements RequestHandler {
         }
     }
 
-    /**
-     * The state that this exporter keeps for one remote node that polls it. The state is not shared
-     * with this site's other exporting nodes, because they can answer polls without it.
-     */
+    /** The state that this exporter keeps for one remote node that polls it. */
     private static final class Session {
         long number = Long.MIN_VALUE;
 
         /**
-         * Shortly after this node becomes ready to export, its instance list may be incomplete. It
-         * then answers a polling node only if that node has imported either nothing or exactly the
-         * same list. Once the polling node passes this check, this field stores the current {@link
-         * ExportReadiness#period}. The check is skipped for as long as that value stays the same.
+         * Records that the remote node's instance list was found to be empty or equal to this
+         * node's. A node that has only just become ready checks this before it answers, because its
+         * own list may be incomplete. The value is the time at which this node became ready ({@link
+         * ExportReadiness#period}), so that the check is repeated if it becomes ready anew, for
+         * example after a partition.
          */
         OptionalLong agreedIn = OptionalLong.empty();
     }
@@ -99,9 +97,9 @@ public final class Exporter implements RequestHandler {
     }
 
     /**
-     * Rechecks whether this node knows enough of its cluster to answer polls, even while no site is
-     * polling. Also publishes any change to this site's weight, which scales the failover traffic
-     * that other sites send here.
+     * Runs the periodic checks. The first determines whether this node knows enough of its cluster
+     * to export instances. The second publishes any change to this site's weight, which scales the
+     * failover traffic that other sites send here.
      */
     public void tick(long nowNanos) {
         readiness.isReady(nowNanos);
@@ -174,9 +172,9 @@ public final class Exporter implements RequestHandler {
                                 context.scheduler().nanoTime(),
                                 new CompletableFuture<>());
                     } catch (PollFailure.Found e) {
-                        // Try the remaining links before rejecting the poll. It may be meant for
-                        // one of them, because two links can have the same key while key files are
-                        // being changed.
+                        // This link could not decrypt or read the request, but another link may be
+                        // able to. Two links can have the same key while key files are being
+                        // changed.
                         failure = e.failure();
                     }
                 }

@@ -64,9 +64,10 @@ public final class AccessCheck {
     }
 
     /**
-     * Authenticates a request and returns the sender's identity. Returns {@link Party#STRANGER} for
-     * a health check. It does the same on the port that other sites poll, where the encrypted
-     * request body authenticates the sender. Must be called on the event loop.
+     * Authenticates a request and returns the sender's identity. Must be called on the event loop.
+     *
+     * <p>Returns {@link Party#STRANGER} (unauthenticated) for health checks and for polls from
+     * other sites. A poll is authenticated later, when its body is decrypted.
      *
      * @throws HttpStatusException if the client is not allowed to use the port
      */
@@ -110,9 +111,11 @@ public final class AccessCheck {
 
     /**
      * Returns whether a request must wait for {@link #GUESS_DELAY}, because its address has sent
-     * many wrong tokens. The first request with a correct but weak token is delayed too, or the
-     * timing would reveal that the guess was right. Requests are delayed rather than refused,
-     * because legitimate clients may share the address of a proxy with an attacker.
+     * many wrong tokens. Requests are delayed rather than refused, because legitimate clients may
+     * be behind the same proxy as an attacker.
+     *
+     * <p>If a correct token is short enough to be guessed, its first use is delayed too. Otherwise,
+     * a quick response would reveal that the guess was right.
      */
     boolean mustDelay(Request request, long nowNanos) {
         String address = Request.addressOf(request.connection());

@@ -38,9 +38,10 @@ final class FairQueue {
     private final Map<String, Backlog> recent = new LruMap<>(MAX_IDLE_PARTIES);
 
     /**
-     * The total processing time of the client that was served last. A client that submits a task is
-     * treated as having used at least this much. Otherwise, a client that has long been idle could
-     * monopolize the event loop until it had caught up.
+     * The minimum for a client's total processing time, applied when the client submits a task. The
+     * client with the lowest total is served first, so without a minimum, one that has long been
+     * idle could monopolize the event loop. The value is the total of the client that was served
+     * last.
      */
     private long floorNanos;
 

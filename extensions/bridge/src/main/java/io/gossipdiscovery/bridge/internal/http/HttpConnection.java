@@ -65,9 +65,9 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     private static final int HEAP_PER_LINE = 150;
 
     /**
-     * The maximum number of buffer bytes that are counted towards the memory use of an idle
-     * connection. Even an idle connection has a buffer, because Netty's HTTP decoder keeps room for
-     * the longest line that it has read.
+     * The upper bound for the estimated buffer size of an idle connection. Netty's HTTP decoder
+     * keeps its line buffer between requests, so that buffer counts towards the connection's memory
+     * use.
      */
     private static final int MAX_KEPT_BYTES = 16 * 1024;
 

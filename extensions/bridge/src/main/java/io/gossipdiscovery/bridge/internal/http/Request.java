@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
  * @param path the decoded segments of the path, without empty ones
  * @param query the decoded parameters. Never log them, because they may contain a token
  * @param party the client's identity and permissions
- * @param executor runs further work for this request on the event loop, and charges the time to the
- *     client
+ * @param executor runs further work for this request on the event loop. That work counts towards
+ *     the client's share of the server's processing time
  * @param connection the channel on which the request arrived
  */
 public record Request(

@@ -36,10 +36,10 @@ final class ImportQuota {
     /**
      * Chooses which instances of a site to import, and reserves quota for them.
      *
-     * <p>A service that would not fit even into the site's maximum quota is omitted entirely. The
-     * actual quota can be smaller, because other sites and Eureka clients share the node's
-     * capacity. If a service does not fit for that reason alone, it keeps its previous number of
-     * instances.
+     * <p>If the site has more instances than a link may ever import, its largest services are
+     * omitted. The others may still not fit, because other sites and Eureka clients share this
+     * node's capacity. Each service therefore first gets room for as many instances as it had
+     * before. Any remaining room is used for additional instances.
      *
      * @param services the instances by service name, the most important service first
      * @param before the keys of the instances that were chosen last time

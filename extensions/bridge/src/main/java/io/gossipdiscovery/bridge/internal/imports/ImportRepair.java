@@ -66,9 +66,9 @@ final class ImportRepair {
     }
 
     /**
-     * Records that this node has just announced or withdrawn an imported instance. The change takes
-     * time to appear in the catalog, so {@link #due} does not report the instance for repair until
-     * another {@link #DELAY} has passed.
+     * Records that this node has just announced or withdrawn an imported instance. The catalog
+     * takes a moment to reflect that, so {@link #due} waits for another {@link #DELAY} before it
+     * reports the catalog's entry as out of date.
      */
     void changed(Instance.Key key) {
         wrongSinceNanos.remove(key);

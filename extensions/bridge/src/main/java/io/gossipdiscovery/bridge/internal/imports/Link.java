@@ -26,9 +26,9 @@ public final class Link {
     private static final Logger log = BackgroundLog.getLogger(Link.class);
 
     /**
-     * The pause before the next poll, per instance that the last response has changed. Each change
-     * must be gossiped, so the pause limits how much traffic another site can cause in this
-     * cluster. The total pause is capped.
+     * Each changed instance in a response delays the next poll by this amount, up to a maximum.
+     * Every change must be gossiped, so the delay limits how much traffic another site can cause in
+     * this cluster.
      */
     private static final Duration PAUSE_PER_CHANGE = Duration.ofNanos(500_000);
 
@@ -195,9 +195,10 @@ public final class Link {
 
     /**
      * Returns the remote site's position in the failover order, which this node announces to the
-     * cluster. A disconnected site is moved to the end. This matters if all local nodes that run
-     * links stop later, which makes every site look disconnected. Callers then rely on the last
-     * announced order, and so prefer a site that was working.
+     * cluster. A disconnected site is moved to the end.
+     *
+     * <p>If all nodes that run links stop, callers can no longer tell which sites are connected.
+     * The last announced order then leads them to a site that was working.
      */
     private int order(State next) {
         if (state == null) {

@@ -20,8 +20,8 @@ final class LinkState {
     static final Duration DISCONNECTED_AFTER = Duration.ofMillis(2700);
 
     /**
-     * The maximum time between two calls of {@link #tick} that counts as waiting for a response. A
-     * longer gap means that this process was paused, which must not make the remote site look
+     * The most that one {@link #tick} can add to the time for which the remote site has been
+     * silent. This limit keeps a pause of this process from making the remote site look
      * disconnected.
      */
     private static final long MAX_TICK_NANOS = Duration.ofMillis(500).toNanos();

@@ -63,10 +63,9 @@ final class LocalAddresses {
                     .filter(it -> !it.isWithdrawn())
                     .map(HeldInstance::instance)
                     .filter(it -> it.site().isEmpty())
-                    // Skip instances that Eureka clients have registered with an access token. An
-                    // instance of another site is not imported if its address is also used locally.
-                    // Such a client could otherwise prevent an import by registering the remote
-                    // instance's address.
+                    // A remote instance is not imported if its address is in this set. Leave out
+                    // instances that Eureka clients registered with an access token, so that such a
+                    // client cannot block an import by registering the remote instance's address.
                     .filter(it -> !Party.isToken(InstanceQuota.partyOf(it)))
                     .forEach(it -> addresses.addAll(of(it)));
         }

@@ -195,9 +195,12 @@ final class SiteImports {
     }
 
     /**
-     * Stops announcing the imported instances whose ports this node cannot reach, so that new nodes
-     * do not learn of them. Nodes that already know them keep checking the ports themselves. Call
-     * it while the link is disconnected.
+     * Stops announcing the imported instances whose ports this node cannot reach. Call this method
+     * while the link is disconnected, when the other site cannot report which instances have
+     * stopped.
+     *
+     * <p>Nodes that join later do not learn of these instances. Existing nodes keep them, and check
+     * their ports themselves.
      */
     void releaseUnreachable() {
         for (Map.Entry<Instance, PortStatus> check : node.catalog().portChecks().entrySet()) {
@@ -232,8 +235,9 @@ final class SiteImports {
     }
 
     /**
-     * Returns the services that another node imports from the same site with different settings,
-     * and for which the catalog uses that node's settings instead of this node's.
+     * Returns the services for which this node's import settings have no effect. This happens if
+     * another node imports the same service with different settings, and the catalog uses that
+     * node's instances.
      */
     private List<String> withOtherSettings() {
         return wanted.stream()

@@ -30,9 +30,9 @@ import java.util.concurrent.TimeUnit;
  * polls. This way, the link does not have to wait for a dead connection to time out, or for TCP to
  * retry a connection attempt.
  *
- * <p>The remote node may report that it cannot reach most of its own site's instances. Polling then
- * moves on to the next address. The response is used only if no other node of that site gives a
- * better one soon.
+ * <p>A response may say that the remote node cannot reach most instances of its own site. Such a
+ * response is set aside while the next address is polled. It is used only if no better response
+ * arrives soon.
  */
 final class SitePoller {
     /**
@@ -57,8 +57,9 @@ final class SitePoller {
     private static final int SLOW_AFTER_POLLS = 3;
 
     /**
-     * How long to look for a better source after a remote link node has reported that it cannot
-     * reach most instances of its own site. The site's other link nodes are polled in the meantime.
+     * How long to ignore responses in which a remote link node says that it cannot reach most
+     * instances of its own site. This leaves time to poll the site's other link nodes, which may
+     * have a more complete list.
      */
     private static final long MINORITY_MILLIS = 400;
 
@@ -318,12 +319,12 @@ final class SitePoller {
         }
 
         /**
-         * Applies the changes in a response to the known instances, and checks the result against
-         * the response's hash of all instances.
+         * Applies the changes in a response to the local copy of the remote site's instances. Then
+         * verifies that copy against the hash in the response.
          *
-         * <p>The remote site divides its instances into groups, and sends only the groups whose
-         * short hash has changed. If a group changes but keeps its hash by chance, it is not sent,
-         * and the check fails. The poll then fails, and the next response contains all groups.
+         * <p>The verification can fail in the rare case that the remote site has overlooked a
+         * change because of a hash collision. The poll then fails, and the next response contains
+         * all instances.
          */
         private void take(PollResponse answer) throws PollFailure.Found {
             try {

@@ -85,9 +85,9 @@ public final class InstanceGroups {
     }
 
     /**
-     * Puts each encoded instance into the group that its entry names. The hash of a group depends
-     * on the order of its instances, so all link nodes of a site must pass the entries in the same
-     * order.
+     * Builds the groups from the given entries, each of which has an encoded instance and a group
+     * number. The hash of a group depends on the order of its instances. All nodes that export a
+     * site's instances must therefore pass the entries in the same order.
      */
     public static InstanceGroups of(List<Entry> entries) {
         List<MessageFields> groups = Stream.generate(MessageFields::new).limit(COUNT).toList();

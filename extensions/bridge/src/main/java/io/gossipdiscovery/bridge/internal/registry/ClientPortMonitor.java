@@ -73,9 +73,9 @@ public final class ClientPortMonitor {
         @Nullable Subscription timer;
 
         /**
-         * The position in a series of urgent probes: {@code SERIES_MILLIS[step]} is the delay
-         * before the next probe. Once the series is over, the client is probed at the regular
-         * interval.
+         * The index in {@code SERIES_MILLIS} of the delay before the next probe. It is reset to 0
+         * when the client's connection closes, which starts a quick series of probes. Past the end
+         * of the array, the regular probe interval applies.
          */
         int step;
 

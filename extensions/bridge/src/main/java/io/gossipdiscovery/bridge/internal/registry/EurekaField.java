@@ -64,8 +64,9 @@ public enum EurekaField {
      * Returns the default value of this field for an instance. Fields that have their default value
      * are not stored.
      *
-     * @param earlier the values of the preceding enum constants, from which some defaults are
-     *     derived
+     * @param earlier the instance's values for the fields that are declared before this one. Some
+     *     defaults depend on them: for example, {@code SECURE_VIP} defaults to the value of {@code
+     *     VIP}
      */
     String usual(Instance instance, Map<EurekaField, String> earlier) {
         String health = earlier.getOrDefault(HEALTH_URL, "");

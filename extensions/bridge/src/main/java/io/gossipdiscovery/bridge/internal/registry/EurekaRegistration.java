@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 /**
  * An instance as Eureka's clients see it. Immutable.
  *
- * @param instance the instance without the {@link #MARK} metadata entry
+ * @param instance the instance, without the metadata entry in which the catalog stores the
+ *     Eureka-specific fields ({@link #MARK})
  * @param fields the value of every Eureka-specific field, including defaults
  */
 public record EurekaRegistration(Instance instance, Map<EurekaField, String> fields) {

@@ -11,11 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Limits how many instances a node announces on behalf of each party, meaning a token, a client
- * address or a site link. A party may use 80 % of the capacity that the others have left. A single
- * party thus gets 2,048 instances, no party can fill the node, and no accepted instance has to be
- * evicted. Network switches share their buffers by the same dynamic threshold (Choudhury and Hahne,
- * 1998). Not thread-safe.
+ * Limits how many instances a node announces on behalf of each party. A party is an access token, a
+ * client address or a link to another site. Not thread-safe.
+ *
+ * <p>Each party may use 80 % of the capacity that the other parties are not using. For example, a
+ * party that is alone may use 2,048 of the node's 2,560 slots. This leaves room for a new party
+ * without evicting any instance. Network switches share their buffers in the same way (Choudhury
+ * and Hahne, 1998).
  */
 public final class InstanceQuota {
 
@@ -58,8 +60,11 @@ public final class InstanceQuota {
     }
 
     /**
-     * Returns how many normal-sized instances this node may announce for one client or one link to
-     * another site. {@code others} is the number that all other clients and links use together.
+     * Returns the quota of one client, or of one link to another site, as a number of normal-sized
+     * instances. The quota is a fixed share of the capacity that the other clients and links leave
+     * free.
+     *
+     * @param others the capacity that the other clients and links use, in the same unit
      */
     public static double shareBeside(double others) {
         return SHARE * (TOTAL - others);
@@ -98,9 +103,10 @@ public final class InstanceQuota {
     }
 
     /**
-     * Returns the name of a client that has used up its quota, if there is one. A quota counts as
-     * used up if the remaining space is smaller than the client's largest instance. Instances
-     * imported from other sites are skipped, because their links report a full quota themselves.
+     * Returns the name of a Eureka client that has used up its quota, if there is one. The quota is
+     * used up if there is no room for another instance as large as the client's largest one. The
+     * quotas for imports from other sites are not checked here, because they are reported
+     * separately.
      */
     Optional<String> fullParty(Collection<Instance> instances) {
         Map<String, Double> usage = usage(instances);

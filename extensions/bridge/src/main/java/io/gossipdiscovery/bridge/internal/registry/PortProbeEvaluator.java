@@ -28,9 +28,9 @@ final class PortProbeEvaluator {
     private final Consumer<Lease> probeNow;
 
     /**
-     * A counter that increases each time a client's port starts to fail. A successful probe saves
-     * the current value in the state of its port. If the saved value is still current, that port
-     * has been reached since the latest failure began.
+     * Counts how often any client's port has started to fail. It serves as a logical clock: each
+     * successful probe is stamped with the current count, which later shows whether the probe
+     * succeeded before or after the latest failure began.
      */
     private long newFailures;
 
@@ -87,11 +87,11 @@ final class PortProbeEvaluator {
         // just as its port began to refuse is not counted, because it has really stopped.
         int unexplained = (int) failing.stream().filter(it -> !it.port.hasDisconnected()).count();
         int unknown = Math.max(0, Math.min(WITNESSES, working) - reached);
-        // Ports that have accepted a connection since the latest port began to fail show that the
-        // bridge's network works. Trust the failures if there are at least as many of these ports
-        // as unexplained failures. Cross-checks of other ports that have not succeeded yet
-        // ("unknown") count as failures here. A single failure needs no such proof, unless some
-        // ports have never been reachable, which suggests a firewall.
+        // Blame the clients only if the bridge's own network seems to work. The evidence for that
+        // is the ports that have accepted a connection since the latest failure began ("reached").
+        // They must be at least as many as the failures counted above, plus the ports whose result
+        // is still missing ("unknown"). A single failure needs no such evidence, unless a port that
+        // was never reachable suggests a firewall.
         boolean isCredible = unexplained + unknown <= Math.max(hasUnreached ? 0 : 1, reached);
         suspectsItself = unexplained > Math.max(1, working);
 

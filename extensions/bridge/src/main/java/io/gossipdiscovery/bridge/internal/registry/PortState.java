@@ -11,9 +11,9 @@ import java.util.concurrent.TimeUnit;
  * The results of probing one Eureka client's port. {@link PortProbeEvaluator} decides whether a
  * failure is confirmed.
  *
- * <p>Failures normally count only after a probe has succeeded, because the bridge may be unable to
- * reach a client that callers can reach, and because Spring registers shortly before its web server
- * listens.
+ * <p>Failed probes are normally ignored until one probe has succeeded. The port may be reachable
+ * for callers but not for this bridge. It may also not be open yet, because a Spring application
+ * registers shortly before its web server listens.
  */
 final class PortState {
     /**
@@ -32,10 +32,9 @@ final class PortState {
     Verdict verdict = Verdict.NONE;
 
     /**
-     * The value of the counter {@code PortProbeEvaluator.newFailures} when this port last accepted
-     * a probe. That counter increases whenever any client's port starts to fail. If it still has
-     * this value, this port was reached after the latest failure began, which suggests that the
-     * bridge's own network works.
+     * The value of {@code PortProbeEvaluator.newFailures} at this port's last successful probe. It
+     * shows whether this port has been reached since another client's port last began to fail. If
+     * so, the bridge's own network is probably not the cause of that failure.
      */
     long acceptedAfter;
 
@@ -94,9 +93,9 @@ final class PortState {
     }
 
     /**
-     * Makes failed probes count even before a probe has succeeded. This is used when this bridge
-     * takes over a Eureka client from a stopped bridge. Such a client has been running for a while,
-     * so its port should be open.
+     * Declares that the client's port should already be open. Normally, failed probes are ignored
+     * until one has succeeded, because the client may still be starting. Call this method for a
+     * client that has been running for a while, such as one taken over from a stopped bridge.
      */
     void expectOpen() {
         isExpectedOpen = true;
@@ -138,9 +137,9 @@ final class PortState {
     }
 
     /**
-     * Records a heartbeat from the client. If the client's port had been confirmed as unreachable,
-     * that verdict is cleared. Failed probes of the port are then ignored until one probe has
-     * succeeded.
+     * Records a heartbeat, which proves that the client is running. If probes had marked the
+     * client's port as unreachable, they were misleading, so the mark is removed. Further failed
+     * probes are then ignored until one has succeeded.
      */
     void heard() {
         disconnectedNanos = null;

@@ -35,13 +35,13 @@ import java.util.stream.Stream;
  * Manages the leases of the Eureka clients at one bridge, and announces their instances to the
  * cluster. It has no clock, does no I/O and is not thread-safe.
  *
- * <p>Bridges share the catalog, but not their leases. Each bridge announces an instance with a
- * {@link Holding} state that reflects the heartbeats and probes it has seen. If bridges disagree,
+ * <p>Each bridge keeps its own leases, and judges a client's health by the heartbeats and probes
+ * that it has seen itself. It announces the result as a {@link Holding} state. If bridges disagree,
  * the healthiest state wins.
  *
- * <p>Only an explicit request removes an instance from all bridges. Missed heartbeats or failed
- * probes at one bridge can at most demote the instance to a last resort. Each node then checks the
- * instance's port itself.
+ * <p>A bridge that loses contact with a client does not remove the instance from the other bridges.
+ * Only an explicit request, such as a deregistration, does that. At worst, callers use the instance
+ * only as a last resort, while each node checks whether its port is still open.
  *
  * <p>If the node is stopping or has no room for more instances, an attempted change fails with an
  * {@link HttpStatusException} and has no effect.
@@ -149,9 +149,9 @@ public final class Registry {
         }
         Lease lease = leases.containsKey(key) ? leases.get(key) : put(known);
         if (lease.isDormant) {
-            // The instance of a dormant lease is not in the catalog, and this heartbeat adds it
-            // again. Check first that it still fits into the quota, which other instances may have
-            // used up in the meantime.
+            // The instance is currently hidden from the cluster, and this heartbeat makes it
+            // visible again. Check first that it still fits into the quota, which other instances
+            // may have used up in the meantime.
             requireRoom(known);
         }
         heard(lease);
@@ -295,9 +295,9 @@ public final class Registry {
     }
 
     /**
-     * Returns a Eureka client's registration if it is missing from the catalog, or null otherwise.
-     * A registration is missing if it has only just arrived, or if the client also runs a gossip
-     * node and therefore announces its instance itself.
+     * Returns a registration that this bridge has stored but the catalog does not list, or null if
+     * there is none for the key. Either the registration has only just arrived, or its client also
+     * runs a gossip node and announces the instance itself.
      */
     public @Nullable EurekaRegistration findUnlisted(Instance.Key key) {
         boolean isNew = node.held().get(key).isPresent() && cluster.client(key).isEmpty();
@@ -321,9 +321,9 @@ public final class Registry {
             Instance theirs = entry.instance();
             if (entry.isOrphan()) {
                 if (isDoubted(entry)) {
-                    // The bridge that announced this instance has stopped, and had already marked
-                    // it as expired or unreachable. Do not take the instance over. Each node checks
-                    // the instance's port itself until the client contacts a bridge again.
+                    // Do not take over this instance, because its previous bridge had already
+                    // marked it as expired or unreachable. The nodes of the cluster check its port
+                    // themselves to find out whether it still runs.
                     continue;
                 }
                 Lease lease = leases.get(theirs.key());
@@ -379,11 +379,10 @@ public final class Registry {
                 // there. Give the client time to switch to this bridge.
                 lease.extend(clock.seconds());
             }
-            // Keep the lease from expiring in two cases. In the first, the client sends its
-            // heartbeats to another bridge. If the lease expired here and that bridge then stopped,
-            // the cluster would see the healthy client as expired. In the second, so many clients
-            // are missing heartbeats that the network is probably at fault (Eureka's
-            // "self-preservation").
+            // Do not let the lease expire if the client is sending its heartbeats to another
+            // bridge. The healthy client would otherwise appear as expired as soon as that bridge
+            // stops. Also keep the lease if so many clients are missing heartbeats that the network
+            // is probably at fault (Eureka's "self-preservation").
             if (lease.holding == Holding.OVERDUE
                             && cluster.isRenewedElsewhere(lease.instance().key())
                     || isPreserving && lease.isListed() && !lease.isExpired()) {
@@ -441,9 +440,9 @@ public final class Registry {
     }
 
     /**
-     * Announces the new state of a lease to the cluster if missed heartbeats or a probe have
-     * changed it. If another bridge has updated the registration in the meantime, this bridge stops
-     * announcing its outdated copy instead.
+     * Announces the state of a lease to the cluster if it has changed, for example because the
+     * client has missed heartbeats. If another bridge has updated the registration in the meantime,
+     * this bridge stops announcing its outdated copy instead.
      */
     private void follow(Lease lease) {
         if (lease.holding == lease.wanted(clock.seconds()) || !isCurrent(lease)) {
@@ -480,9 +479,10 @@ public final class Registry {
         } else if (!lease.port.hasWorked()
                 && lease.port.verdict == Verdict.NONE
                 && (lease.isDormant || cluster.unreachableForOthers().contains(lease.instance()))) {
-            // Another bridge reports the client's port as unreachable, or the instance is already
-            // hidden from the cluster. This bridge has never reached the port, so treat the failure
-            // as confirmed.
+            // This bridge has never reached the client's port, so a failed probe alone could be
+            // caused by a firewall. Here there is further evidence: another bridge cannot reach the
+            // port either, or the instance is already hidden from the cluster. Treat the failure as
+            // confirmed.
             lease.port.verdict = Verdict.REFUSED;
             believeFailure(lease);
         }

@@ -17,8 +17,9 @@ import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 
 /**
- * Connects to the port of a client, and closes the connection at once, because an idle one blocks
- * some servers. Used on the event loop.
+ * Checks whether a registered application accepts TCP connections on its port. The test connection
+ * is closed at once, because some applications cannot serve other requests while it is open. Used
+ * on the event loop.
  */
 public final class SocketConnector implements ClientPortMonitor.Connector {
     private static final int TIMEOUT_MILLIS = (int) TcpProbe.USUAL_TIMEOUT.toMillis();

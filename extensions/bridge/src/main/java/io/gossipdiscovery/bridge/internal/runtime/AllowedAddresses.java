@@ -16,7 +16,8 @@ public final class AllowedAddresses {
     private AllowedAddresses() {}
 
     /**
-     * Resolves a host name, and returns the addresses that are allowed for an instance. Blocks.
+     * Resolves a host name, and omits the addresses at which no instance may be registered, such as
+     * link-local ones. This method blocks.
      *
      * @param node the address of the local node
      * @throws UnknownHostException if the name has no allowed address

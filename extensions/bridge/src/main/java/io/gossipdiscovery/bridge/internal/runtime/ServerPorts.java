@@ -26,10 +26,12 @@ import java.util.function.Consumer;
  */
 public final class ServerPorts {
     /**
-     * The maximum number of connections accepted in one event loop iteration. The value is high
-     * enough to drain the kernel's accept queue, which one client could otherwise fill. It must
-     * stay below the limit for unauthenticated connections, at which the server closes older ones.
-     * Otherwise, a connection could be closed before its request is read.
+     * The maximum number of connections accepted in one event loop iteration. A high value keeps
+     * one client from filling the kernel's accept queue.
+     *
+     * <p>Keep the value below the server's limit on unauthenticated connections. Otherwise, a
+     * single batch could exceed that limit, and the server would close connections before reading
+     * their requests.
      */
     private static final int ACCEPTS_AT_ONCE = 128;
 

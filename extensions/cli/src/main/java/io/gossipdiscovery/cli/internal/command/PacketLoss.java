@@ -24,9 +24,9 @@ final class PacketLoss {
     record Pair(String from, String to) {}
 
     /**
-     * One entry for each sender and receiver between which packets were lost. An entry starts with
-     * the exact pair of nodes. It continues with the more general pairs that cover it, in which a
-     * node is replaced by its subnet or by all nodes, such as {@code 10.0.3.*} to {@code 10.0.4.*}.
+     * One list for each sender and receiver between which packets were lost. The first element of
+     * each list is the exact pair of nodes. The other elements describe the same pair with
+     * wildcards, such as {@code 10.0.3.*} to {@code 10.0.4.*}.
      */
     private final List<List<Pair>> lost = new ArrayList<>();
 
@@ -92,10 +92,12 @@ final class PacketLoss {
     }
 
     /**
-     * Chooses how broadly to report the packet loss between two nodes. Each given pair is one way
-     * to describe the sender and the receiver, such as "node to node" or "subnet to subnet".
-     * Returns the completely blocked pair that explains the most losses. If no pair is completely
-     * blocked, returns the first pair, which names the two nodes.
+     * Chooses whether to report a packet loss for two single nodes or for larger groups, such as
+     * their subnets. Returns the pair with the most losses among those between which no packets get
+     * through. If there is no such pair, returns the two single nodes.
+     *
+     * @param groups the pairs of sending and receiving groups to choose from, starting with the two
+     *     single nodes
      */
     private Pair largestBlocked(List<Pair> groups) {
         return groups.stream()

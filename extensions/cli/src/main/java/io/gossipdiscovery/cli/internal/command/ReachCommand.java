@@ -105,9 +105,8 @@ final class ReachCommand extends ClusterCommand {
     /**
      * Finds the pings that were sent but did not arrive.
      *
-     * @param keepsConnections whether the transport keeps its connections open, as TCP does. If so,
-     *     a path between two nodes that has no lost ping counts as working now, however long ago
-     *     its last packet arrived
+     * @param keepsConnections whether the transport keeps its connections open, as TCP does. An
+     *     idle connection is then assumed to be still working, unless a ping was lost
      */
     private static PacketLoss compare(
             Map<Address, Snapshot> sent,
