@@ -13,12 +13,14 @@ import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.catalog.MemberCatalog;
 import io.gossipdiscovery.internal.catalog.Sites;
 import io.gossipdiscovery.internal.swim.TestNode;
+import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.SiteLink;
@@ -106,6 +108,37 @@ class ProblemTrackerTest {
         }
 
         assertThat(problems).extracting(Problem::kind).containsExactly(CALLS_FAIL);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aLastResortIsReportedExactlyIfTheRouterChoosesOnlyTheSuspect(InstanceStatus status) {
+        Instance suspect = Instance.of("orders", "suspect", "10.0.0.1", 8080);
+        for (int port : List.of(0, 8080)) {
+            for (boolean isFlapping : List.of(false, true)) {
+                Instance other =
+                        Instance.of("orders", "other", "10.0.0.2", port).withStatus(status);
+                List<Member> both =
+                        List.of(
+                                owner(suspect, MemberStatus.SUSPECT, false),
+                                owner(other, MemberStatus.ALIVE, isFlapping));
+                catalog = MemberCatalog.of(both);
+                boolean onlySuspect =
+                        router.route(catalog, "orders").instances().equals(List.of(suspect));
+
+                assertThat(ProblemTracker.snapshot(catalog, both))
+                        .as("port %d, flapping %b", port, isFlapping)
+                        .extracting(Problem::kind)
+                        .isEqualTo(onlySuspect ? List.of(LAST_RESORT) : List.of());
+            }
+        }
+    }
+
+    private static Member owner(Instance instance, MemberStatus status, boolean isFlapping) {
+        NodeId id = new NodeId(Address.of(instance.host(), 7946), 1);
+        NodeMetadata metadata = new NodeMetadata(1, new TreeMap<>(), List.of(instance));
+        boolean isSuspect = status == MemberStatus.SUSPECT;
+        return new Member(id, status, 1, Optional.of(metadata), isFlapping, isSuspect, isSuspect);
     }
 
     @Test
