@@ -157,7 +157,7 @@ spec:
             httpGet:
               path: /actuator/health/readiness
               port: http
-            # With these values, Kubernetes and the callers by gossip give up on a pod at the same time.
+            # With these values, Kubernetes marks a failing pod as unready after about 10 s, when callers by gossip also give up on it.
             periodSeconds: 2
             timeoutSeconds: 5
             failureThreshold: 5
