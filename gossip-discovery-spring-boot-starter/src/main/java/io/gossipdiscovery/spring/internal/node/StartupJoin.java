@@ -135,7 +135,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
             } while (canWait(running)
                     && seen.equals(progress(running))
                     && node.timeSinceStart().compareTo(recheck) < 0);
-            // A normal join passes through some of the reasons, so warn only if it is stuck.
+            // Even a normal join has to wait briefly, so warn only if it has made no progress.
             boolean isStuck = node.timeSinceStart().compareTo(recheck) >= 0;
             if (isStuck
                     && node.timeSinceStart().compareTo(QUIET_TIME) >= 0
