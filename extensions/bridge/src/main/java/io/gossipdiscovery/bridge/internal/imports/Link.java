@@ -39,6 +39,9 @@ public final class Link {
     private final SiteImports imports;
     private final SitePoller poller;
 
+    /** The index of this link in the settings, which determines the failover order. */
+    private final int position;
+
     /** The state of the link, or null before the first poll. */
     private @Nullable LinkState state;
 
@@ -48,6 +51,7 @@ public final class Link {
     private Link(LinkContext context, LinkKeys keys, ImportQuota quota, LocalAddresses addresses) {
         this.context = context;
         config = keys.link();
+        position = context.config().links().indexOf(config);
         List<String> wanted = config.wanted();
         imports = new SiteImports(context, config, quota, addresses);
         poller = new SitePoller(context, keys, wanted, new Results());
@@ -55,7 +59,7 @@ public final class Link {
                 new SiteLink(
                         context.config().name(),
                         config.site(),
-                        context.config().links().indexOf(config),
+                        position,
                         wanted.isEmpty() ? State.EXPORT_ONLY : State.CONNECTING,
                         context.scheduler().now(),
                         Duration.ZERO,
@@ -205,8 +209,7 @@ public final class Link {
             return report.order(); // the link has stopped
         }
 
-        return context.config().links().indexOf(config)
-                + (next == State.DISCONNECTED ? SiteLink.MAX_LINKS : 0);
+        return position + (next == State.DISCONNECTED ? SiteLink.MAX_LINKS : 0);
     }
 
     private void log(State next, String problem) {
