@@ -32,6 +32,9 @@ final class FailoverCalls implements Benchmark {
     private static final Duration AROUND_A_FAULT = Duration.ofSeconds(3);
     private static final Duration SHARE_TIME = Duration.ofSeconds(7);
 
+    /** An instance that starts during a failover reaches its full share of calls in 20 seconds. */
+    private static final Duration SLOW_START = Duration.ofSeconds(21);
+
     private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
     private final List<ChildProcess> applications = new ArrayList<>();
 
@@ -145,7 +148,7 @@ final class FailoverCalls implements Benchmark {
                 "eu",
                 listed("orders"),
                 sites.hosts("eu", IntStream.rangeClosed(3, node).toArray()));
-        RealCluster.pause(Duration.ofMillis(500));
+        RealCluster.pause(SLOW_START);
         long begin = System.nanoTime();
         RealCluster.pause(SHARE_TIME);
         // By their end: remote calls take longer, so more of the latest ones are still running.
