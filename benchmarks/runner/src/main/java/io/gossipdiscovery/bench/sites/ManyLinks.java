@@ -35,7 +35,10 @@ final class ManyLinks {
     private static final int FIRST_LINK_PORT = 11_000;
     private static final List<String> SERVICES =
             IntStream.range(0, 50).mapToObj(number -> "service-" + number).toList();
-    private static final Duration SETTLE_TIME = Duration.ofSeconds(15);
+
+    /** Long enough for each link to find out that the invented ingresses are unreachable. */
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(30);
+
     private static final Duration IDLE_TIME = Duration.ofSeconds(10);
 
     private final int cells;

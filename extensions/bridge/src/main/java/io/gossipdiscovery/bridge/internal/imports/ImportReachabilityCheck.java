@@ -19,28 +19,41 @@ import java.util.stream.Collectors;
  * thread-safe.
  */
 final class ImportReachabilityCheck {
-    /** The time between two probes of one service. Its instances are probed in round robin. */
+    /** The minimum time between two probes of a service, which go to its instances in turn. */
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /**
+     * The pause after a probe that has only confirmed what was known. It keeps a link with many
+     * services from flooding the other site with connections and TLS handshakes.
+     */
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final LinkNetwork network;
     private final Map<String, Service> services = new TreeMap<>();
     private boolean isProbing;
+    private long pausedUntilNanos;
 
     private static final class Service {
         List<Instance> imports = List.of();
         long dueNanos;
         int position;
 
-        /** The number of probes in a row that have failed. */
+        /** The number of probes in a row that have failed, up to {@link TcpProbe#MAX_SILENT}. */
         int failures;
 
         Service(long nowNanos) {
             dueNanos = nowNanos + INTERVAL_NANOS;
         }
+
+        /** Returns false if the service has begun to fail, but is not reported yet. */
+        boolean isSettled() {
+            return failures == 0 || failures == TcpProbe.MAX_SILENT;
+        }
     }
 
-    ImportReachabilityCheck(LinkNetwork network) {
+    ImportReachabilityCheck(LinkNetwork network, long nowNanos) {
         this.network = network;
+        pausedUntilNanos = nowNanos;
     }
 
     void update(Collection<Instance> imports, long nowNanos) {
@@ -54,12 +67,17 @@ final class ImportReachabilityCheck {
                         services.computeIfAbsent(name, any -> new Service(nowNanos)).imports = all);
     }
 
-    /** Starts the probe that is due, unless one is running. */
+    /**
+     * Starts the probe that is due, unless one is running. Services that have begun to fail go
+     * first.
+     */
     void tick(long nowNanos) {
-        if (!isProbing) {
+        if (!isProbing && nowNanos - pausedUntilNanos >= 0) {
             services.values().stream()
                     .filter(it -> nowNanos - it.dueNanos >= 0)
-                    .min(Comparator.comparingLong(it -> it.dueNanos - nowNanos))
+                    .min(
+                            Comparator.comparing(Service::isSettled)
+                                    .thenComparingLong(it -> it.dueNanos - nowNanos))
                     .ifPresent(it -> probe(it, nowNanos));
         }
     }
@@ -71,8 +89,15 @@ final class ImportReachabilityCheck {
                 service.imports.get(service.position),
                 result -> {
                     isProbing = false;
+                    int before = service.failures;
                     if (result != Result.LOCAL_ERROR) {
-                        service.failures = result == Result.ACCEPTED ? 0 : service.failures + 1;
+                        service.failures =
+                                result == Result.ACCEPTED
+                                        ? 0
+                                        : Math.min(before + 1, TcpProbe.MAX_SILENT);
+                    }
+                    if (service.failures == before) {
+                        pausedUntilNanos = nowNanos + PAUSE_NANOS;
                     }
                 });
         isProbing = true;

@@ -70,7 +70,8 @@ final class SiteImports {
         site = link.site();
         wanted = link.wanted();
         failover = link.failover();
-        reachability = new ImportReachabilityCheck(context.network());
+        reachability =
+                new ImportReachabilityCheck(context.network(), context.scheduler().nanoTime());
         validator = new ImportValidator(link, node.self().address());
         repair = new ImportRepair(site);
     }
