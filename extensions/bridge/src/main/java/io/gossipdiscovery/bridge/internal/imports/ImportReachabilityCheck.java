@@ -24,7 +24,7 @@ final class ImportReachabilityCheck {
 
     /**
      * The pause after a probe that has only confirmed what was known. It keeps a link with many
-     * services from flooding the other site with connections and TLS handshakes.
+     * services from flooding the other site with connections.
      */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
