@@ -36,8 +36,11 @@ final class ManyLinks {
     private static final List<String> SERVICES =
             IntStream.range(0, 50).mapToObj(number -> "service-" + number).toList();
 
-    /** Long enough for each link to find out that the invented ingresses are unreachable. */
-    private static final Duration SETTLE_TIME = Duration.ofSeconds(30);
+    /**
+     * Long enough for each link to report that the invented ingresses are unreachable, and for the
+     * JIT compiler to catch up, whose CPU time would otherwise count as that of idle nodes.
+     */
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(90);
 
     private static final Duration IDLE_TIME = Duration.ofSeconds(10);
 
