@@ -37,8 +37,8 @@ final class ManyLinks {
             IntStream.range(0, 50).mapToObj(number -> "service-" + number).toList();
 
     /**
-     * Long enough for each link to report that the invented ingresses are unreachable, and for the
-     * JIT compiler to catch up, whose CPU time would otherwise count as that of idle nodes.
+     * The wait before the idle cost is measured. After the start, the links report that the
+     * invented ingresses are unreachable, and the JIT compiler is busy. Both use CPU time.
      */
     private static final Duration SETTLE_TIME = Duration.ofSeconds(90);
 

@@ -19,7 +19,9 @@ import java.util.stream.Collectors;
  * thread-safe.
  */
 final class ImportReachabilityCheck {
-    /** The minimum time between two probes of a service, which go to its instances in turn. */
+    /**
+     * The minimum time between two probes of a service. Its instances are probed in round robin.
+     */
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /**
@@ -68,8 +70,8 @@ final class ImportReachabilityCheck {
     }
 
     /**
-     * Starts the probe that is due, unless one is running. Services that have begun to fail go
-     * first.
+     * Starts the probe that is due, unless one is running or the check is paused. Services that
+     * have begun to fail go first.
      */
     void tick(long nowNanos) {
         if (!isProbing && nowNanos - pausedUntilNanos >= 0) {
