@@ -506,24 +506,6 @@
         </pluginManagement>
 
         <plugins>
-            <!-- Shortens the output of the build. -->
-            <plugin>
-                <groupId>org.codehaus.mojo</groupId>
-                <artifactId>build-helper-maven-plugin</artifactId>
-                <inherited>false</inherited>
-                <executions>
-                    <execution>
-                        <id>short-output</id>
-                        <phase>validate</phase>
-                        <goals>
-                            <goal>bsh-property</goal>
-                        </goals>
-                        <configuration>
-                            <source>source(new File(project.getBasedir(), ".mvn/progress.bsh").getPath());</source>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-enforcer-plugin</artifactId>
