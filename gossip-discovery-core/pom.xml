@@ -5,8 +5,9 @@
 
     <parent>
         <groupId>io.gossipdiscovery</groupId>
-        <artifactId>gossip-discovery-parent</artifactId>
+        <artifactId>published-parent</artifactId>
         <version>0.1.0</version>
+        <relativePath>../parents/published/pom.xml</relativePath>
     </parent>
 
     <artifactId>gossip-discovery-core</artifactId>
@@ -79,10 +80,6 @@
                 <configuration>
                     <forkCount>2</forkCount>
                 </configuration>
-            </plugin>
-            <plugin>
-                <groupId>org.codehaus.mojo</groupId>
-                <artifactId>flatten-maven-plugin</artifactId>
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>

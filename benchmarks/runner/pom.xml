@@ -28,6 +28,7 @@
         <bench.seed>1</bench.seed>
         <!-- For the benchmark "sites-calls": calls in a second. -->
         <bench.rate>200</bench.rate>
+        <jmh.version>1.37</jmh.version>
     </properties>
 
     <dependencies>
@@ -94,47 +95,11 @@
         <!-- mvn -Pbench -DskipTests -pl benchmarks/runner -am verify -Dbench=kill,metadata -->
         <profile>
             <id>bench</id>
-            <!-- Maven must build these first, too. -->
+            <!-- Maven must build its jars first, too. -->
             <dependencies>
                 <dependency>
                     <groupId>io.gossipdiscovery</groupId>
-                    <artifactId>benchmark-consul</artifactId>
-                    <version>${project.version}</version>
-                    <scope>runtime</scope>
-                    <exclusions>
-                        <exclusion>
-                            <groupId>*</groupId>
-                            <artifactId>*</artifactId>
-                        </exclusion>
-                    </exclusions>
-                </dependency>
-                <dependency>
-                    <groupId>io.gossipdiscovery</groupId>
-                    <artifactId>benchmark-eureka</artifactId>
-                    <version>${project.version}</version>
-                    <scope>runtime</scope>
-                    <exclusions>
-                        <exclusion>
-                            <groupId>*</groupId>
-                            <artifactId>*</artifactId>
-                        </exclusion>
-                    </exclusions>
-                </dependency>
-                <dependency>
-                    <groupId>io.gossipdiscovery</groupId>
-                    <artifactId>benchmark-eureka-server</artifactId>
-                    <version>${project.version}</version>
-                    <scope>runtime</scope>
-                    <exclusions>
-                        <exclusion>
-                            <groupId>*</groupId>
-                            <artifactId>*</artifactId>
-                        </exclusion>
-                    </exclusions>
-                </dependency>
-                <dependency>
-                    <groupId>io.gossipdiscovery</groupId>
-                    <artifactId>benchmark-zookeeper</artifactId>
+                    <artifactId>benchmark-peers</artifactId>
                     <version>${project.version}</version>
                     <scope>runtime</scope>
                     <exclusions>

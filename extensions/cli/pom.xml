@@ -5,9 +5,9 @@
 
     <parent>
         <groupId>io.gossipdiscovery</groupId>
-        <artifactId>gossip-discovery-parent</artifactId>
+        <artifactId>published-parent</artifactId>
         <version>0.1.0</version>
-        <relativePath>../../pom.xml</relativePath>
+        <relativePath>../../parents/published/pom.xml</relativePath>
     </parent>
 
     <artifactId>gossip-discovery-cli</artifactId>
@@ -20,6 +20,7 @@
         <maven.deploy.skip>false</maven.deploy.skip>
         <!-- The command line has no Java API. -->
         <japicmp.skip>true</japicmp.skip>
+        <picocli.version>4.7.7</picocli.version>
     </properties>
 
     <dependencies>
@@ -72,10 +73,6 @@
     <build>
         <finalName>gossip</finalName>
         <plugins>
-            <plugin>
-                <groupId>org.codehaus.mojo</groupId>
-                <artifactId>flatten-maven-plugin</artifactId>
-            </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>

@@ -5,9 +5,9 @@
 
     <parent>
         <groupId>io.gossipdiscovery</groupId>
-        <artifactId>gossip-discovery-parent</artifactId>
+        <artifactId>published-parent</artifactId>
         <version>0.1.0</version>
-        <relativePath>../../pom.xml</relativePath>
+        <relativePath>../../parents/published/pom.xml</relativePath>
     </parent>
 
     <artifactId>gossip-discovery-grpc</artifactId>
@@ -21,6 +21,9 @@
         <!-- Without "processing": it warns of every annotation that our processor does not claim.
              Without "classfile": it warns of annotations in gRPC's classes that only its own build needs. -->
         <lint>all,-processing,-classfile</lint>
+        <!-- The same as in Spring Boot's BOM. Written here, because that of Spring Boot 4.0 lacks them. -->
+        <grpc.version>1.84.1</grpc.version>
+        <spring-grpc.version>1.1.2</spring-grpc.version>
     </properties>
 
     <dependencies>
@@ -102,10 +105,6 @@
                         </path>
                     </annotationProcessorPaths>
                 </configuration>
-            </plugin>
-            <plugin>
-                <groupId>org.codehaus.mojo</groupId>
-                <artifactId>flatten-maven-plugin</artifactId>
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>

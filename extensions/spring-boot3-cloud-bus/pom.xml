@@ -5,9 +5,9 @@
 
     <parent>
         <groupId>io.gossipdiscovery</groupId>
-        <artifactId>gossip-discovery-parent</artifactId>
+        <artifactId>boot3-parent</artifactId>
         <version>0.1.0</version>
-        <relativePath>../../pom.xml</relativePath>
+        <relativePath>../../parents/boot3/pom.xml</relativePath>
     </parent>
 
     <artifactId>gossip-discovery-spring-boot3-cloud-bus</artifactId>
@@ -20,7 +20,6 @@
         <maven.deploy.skip>false</maven.deploy.skip>
         <!-- Without "processing": it warns of every annotation that our processor does not claim. -->
         <lint>all,-processing</lint>
-        <spring-boot.version>${boot3.spring-boot.version}</spring-boot.version>
         <spring-cloud.version>${boot3.spring-cloud.version}</spring-cloud.version>
         <boot3.original>${project.basedir}/../spring-cloud-bus</boot3.original>
     </properties>
@@ -73,13 +72,6 @@
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <skipTests>${boot3.skip}</skipTests>
-                </configuration>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-compiler-plugin</artifactId>
                 <configuration>
                     <proc>full</proc>
@@ -90,10 +82,6 @@
                         </path>
                     </annotationProcessorPaths>
                 </configuration>
-            </plugin>
-            <plugin>
-                <groupId>org.codehaus.mojo</groupId>
-                <artifactId>flatten-maven-plugin</artifactId>
             </plugin>
         </plugins>
     </build>

@@ -5,9 +5,9 @@
 
     <parent>
         <groupId>io.gossipdiscovery</groupId>
-        <artifactId>gossip-discovery-parent</artifactId>
+        <artifactId>boot3-parent</artifactId>
         <version>0.1.0</version>
-        <relativePath>../../pom.xml</relativePath>
+        <relativePath>../../parents/boot3/pom.xml</relativePath>
     </parent>
 
     <artifactId>gossip-discovery-spring-boot3-starter</artifactId>
@@ -20,7 +20,6 @@
         <maven.deploy.skip>false</maven.deploy.skip>
         <!-- Without "processing": it warns of every annotation that our two processors do not claim. -->
         <lint>all,-processing</lint>
-        <spring-boot.version>${boot3.spring-boot.version}</spring-boot.version>
         <boot3.original>${project.basedir}/../../gossip-discovery-spring-boot-starter</boot3.original>
         <!-- Spring Framework 6 has no API versions. -->
         <boot3.excluded>**/ApiVersionTest.java</boot3.excluded>
@@ -244,7 +243,6 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <skipTests>${boot3.skip}</skipTests>
                     <workingDirectory>${boot3.original}</workingDirectory>
                     <forkCount>2</forkCount>
                     <classpathDependencyExcludes>
@@ -271,10 +269,6 @@
                         </path>
                     </annotationProcessorPaths>
                 </configuration>
-            </plugin>
-            <plugin>
-                <groupId>org.codehaus.mojo</groupId>
-                <artifactId>flatten-maven-plugin</artifactId>
             </plugin>
         </plugins>
     </build>

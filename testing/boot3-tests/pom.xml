@@ -5,9 +5,9 @@
 
     <parent>
         <groupId>io.gossipdiscovery</groupId>
-        <artifactId>gossip-discovery-parent</artifactId>
+        <artifactId>boot3-parent</artifactId>
         <version>0.1.0</version>
-        <relativePath>../../pom.xml</relativePath>
+        <relativePath>../../parents/boot3/pom.xml</relativePath>
     </parent>
 
     <artifactId>boot3-tests</artifactId>
@@ -17,7 +17,6 @@
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.boot3</automatic.module.name>
-        <spring-boot.version>${boot3.spring-boot.version}</spring-boot.version>
         <spring-cloud.version>${boot3.spring-cloud.version}</spring-cloud.version>
         <boot3.original>${project.basedir}/../integration-tests</boot3.original>
         <!-- Both gateways, each HTTP client, the bus, Devtools, and the modules that serve both versions of Spring Boot. -->
@@ -151,6 +150,10 @@
     <build>
         <plugins>
             <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>build-helper-maven-plugin</artifactId>
+            </plugin>
+            <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-antrun-plugin</artifactId>
                 <executions>
@@ -173,14 +176,9 @@
                 </executions>
             </plugin>
             <plugin>
-                <groupId>org.codehaus.mojo</groupId>
-                <artifactId>build-helper-maven-plugin</artifactId>
-            </plugin>
-            <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <skipTests>${boot3.skip}</skipTests>
                     <forkCount>2</forkCount>
                     <!-- Spring Boot's test support loads Mockito's agent. With class data sharing, the JVM warns about that. -->
                     <argLine>${test.jvm} -Xshare:off</argLine>

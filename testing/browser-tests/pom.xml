@@ -16,9 +16,7 @@
     <description>Tests the cluster page in Chromium, and makes the pictures of the documentation.</description>
 
     <properties>
-        <automatic.module.name>io.gossipdiscovery.browser</automatic.module.name>
-        <!-- -Dpictures writes the pictures of the documentation again. -->
-        <pictures>false</pictures>
+        <maven.install.skip>true</maven.install.skip>
     </properties>
 
     <dependencies>
@@ -32,12 +30,10 @@
             <artifactId>gossip-discovery-test</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- The demonstration. -->
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
-            <artifactId>sample-app</artifactId>
+            <artifactId>demo</artifactId>
             <version>${project.version}</version>
-            <type>test-jar</type>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -86,16 +82,28 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <!-- Ignores -DskipTests, so that these tests can run without the unit tests. -->
-                    <skipTests>false</skipTests>
+                    <skipTests>${suite.skipTests}</skipTests>
                     <!-- If a tool is missing, the tests print why they are skipped. -->
                     <redirectTestOutputToFile>false</redirectTestOutputToFile>
+                    <!-- Only ./dev pictures runs it. -->
+                    <excludes>
+                        <exclude>**/PicturesTest.java</exclude>
+                    </excludes>
                     <systemPropertyVariables>
                         <sample.jar>${project.basedir}/../../sample-app/target/sample-app.jar</sample.jar>
-                        <pictures>${pictures}</pictures>
                     </systemPropertyVariables>
                 </configuration>
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- Runs the tests, even with -DskipTests: ./dev browser -->
+        <profile>
+            <id>browser</id>
+            <properties>
+                <suite.skipTests>false</suite.skipTests>
+            </properties>
+        </profile>
+    </profiles>
 </project>

@@ -16,7 +16,7 @@
     <description>Feeds random bytes to the protocol. Other builds only repeat known input.</description>
 
     <properties>
-        <automatic.module.name>io.gossipdiscovery.fuzzing</automatic.module.name>
+        <maven.install.skip>true</maven.install.skip>
         <!-- How long each test looks for new input with: ./dev fuzz -->
         <fuzz.duration>20s</fuzz.duration>
     </properties>

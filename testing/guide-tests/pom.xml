@@ -12,10 +12,10 @@
 
     <artifactId>guide-tests</artifactId>
     <name>guide-tests</name>
-    <description>Runs the commands and configurations of the guides, on machines with the addresses that they show.</description>
+    <description>Runs the commands and configurations of the guides, on machines with the addresses that they show, and those of RELEASING.md.</description>
 
     <properties>
-        <automatic.module.name>io.gossipdiscovery.guides</automatic.module.name>
+        <maven.install.skip>true</maven.install.skip>
     </properties>
 
     <dependencies>
@@ -111,12 +111,28 @@
 
     <build>
         <plugins>
+            <!-- Surefire runs the package "publishing", and Failsafe the package "guides". -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <configuration>
+                    <skipTests>${suite.skipTests}</skipTests>
+                    <systemPropertyVariables>
+                        <project.root>${maven.multiModuleProjectDirectory}</project.root>
+                        <project.version>${project.version}</project.version>
+                        <spring-boot.version>${spring-boot.version}</spring-boot.version>
+                        <boot3.spring-boot.version>${boot3.spring-boot.version}</boot3.spring-boot.version>
+                        <maven.cache>${settings.localRepository}</maven.cache>
+                        <!-- The test classes share one release. -->
+                        <junit.jupiter.execution.parallel.enabled>false</junit.jupiter.execution.parallel.enabled>
+                    </systemPropertyVariables>
+                </configuration>
+            </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <configuration>
-                    <!-- Ignores -DskipTests, so that these tests can run without the unit tests. -->
-                    <skipTests>false</skipTests>
+                    <skipTests>${suite.skipITs}</skipTests>
                     <!-- If a tool is missing, the tests print why they are skipped. -->
                     <redirectTestOutputToFile>false</redirectTestOutputToFile>
                     <systemPropertyVariables>
@@ -127,4 +143,21 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- Runs the tests, even with -DskipTests: ./dev guides -->
+        <profile>
+            <id>guides</id>
+            <properties>
+                <suite.skipITs>false</suite.skipITs>
+            </properties>
+        </profile>
+        <!-- Makes a release in a temporary folder, and builds applications with it: ./dev publishing -->
+        <profile>
+            <id>publishing</id>
+            <properties>
+                <suite.skipTests>false</suite.skipTests>
+            </properties>
+        </profile>
+    </profiles>
 </project>

@@ -16,9 +16,7 @@
     <description>Tests the starter together with Gateway, HTTP interface clients, Eureka, Spring Cloud Bus, Spring Boot Admin and Devtools.</description>
 
     <properties>
-        <automatic.module.name>io.gossipdiscovery.integration</automatic.module.name>
-        <!-- The tag "slow" leaves a test out of ./dev boot3 only. -->
-        <test.excluded/>
+        <maven.install.skip>true</maven.install.skip>
     </properties>
 
     <dependencies>
@@ -164,8 +162,7 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <!-- Ignores -DskipTests, so that these tests can run without the unit tests. -->
-                    <skipTests>false</skipTests>
+                    <skipTests>${suite.skipTests}</skipTests>
                     <forkCount>2</forkCount>
                     <systemPropertyVariables>
                         <!-- No name server is asked, also not for the names that must be unknown. -->
@@ -175,4 +172,16 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- Runs the tests, even with -DskipTests: ./dev integration -->
+        <profile>
+            <id>integration</id>
+            <properties>
+                <suite.skipTests>false</suite.skipTests>
+                <!-- The tag "slow" leaves a test out of ./dev boot3 only. -->
+                <excludedGroups/>
+            </properties>
+        </profile>
+    </profiles>
 </project>

@@ -17,10 +17,6 @@
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.network</automatic.module.name>
-        <!-- The tests take minutes and need privileges. Run them with: ./dev network -->
-        <network.skip>true</network.skip>
-        <!-- If true, the tests fail instead of being skipped if this machine cannot run them. -->
-        <network.required>false</network.required>
     </properties>
 
     <dependencies>
@@ -73,32 +69,22 @@
         <plugins>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <skipTests>${network.skip}</skipTests>
-                </configuration>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <configuration>
-                    <!-- Ignores -DskipTests, so that these tests can run without the unit tests. -->
-                    <skipTests>${network.skip}</skipTests>
+                    <skipTests>${suite.skipITs}</skipTests>
                     <!-- If a tool is missing, the tests print why they are skipped. -->
                     <redirectTestOutputToFile>false</redirectTestOutputToFile>
-                    <systemPropertyVariables>
-                        <network.required>${network.required}</network.required>
-                    </systemPropertyVariables>
                 </configuration>
             </plugin>
         </plugins>
     </build>
 
     <profiles>
+        <!-- Runs the tests, even with -DskipTests: ./dev network -->
         <profile>
             <id>network</id>
             <properties>
-                <network.skip>false</network.skip>
+                <suite.skipITs>false</suite.skipITs>
             </properties>
         </profile>
     </profiles>

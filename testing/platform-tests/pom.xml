@@ -17,10 +17,8 @@
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.platform</automatic.module.name>
-        <!-- The README of this module explains these properties. -->
-        <test.excluded>release</test.excluded>
+        <!-- The README of this module explains this property. -->
         <platform.family>ipv4</platform.family>
-        <platform.required>false</platform.required>
     </properties>
 
     <dependencies>
@@ -89,18 +87,26 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <configuration>
-                    <!-- Ignores -DskipTests, so that these tests can run without the unit tests. -->
-                    <skipTests>false</skipTests>
+                    <skipTests>${suite.skipITs}</skipTests>
                     <!-- The tests print their figures, or why they are skipped. -->
                     <redirectTestOutputToFile>false</redirectTestOutputToFile>
                     <!-- An executable jar cannot be on the class path. -->
                     <classesDirectory>${project.build.outputDirectory}</classesDirectory>
                     <systemPropertyVariables>
                         <platform.family>${platform.family}</platform.family>
-                        <platform.required>${platform.required}</platform.required>
                     </systemPropertyVariables>
                 </configuration>
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- Runs the tests, even with -DskipTests: ./dev kubernetes -->
+        <profile>
+            <id>platform</id>
+            <properties>
+                <suite.skipITs>false</suite.skipITs>
+            </properties>
+        </profile>
+    </profiles>
 </project>

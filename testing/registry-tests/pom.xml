@@ -15,9 +15,7 @@
     <description>Compares the starter with a real Eureka, and migrates from Eureka and Consul and back.</description>
 
     <properties>
-        <automatic.module.name>io.gossipdiscovery.registries</automatic.module.name>
-        <!-- ./dev clients runs the tests with the tag "clients". Those with "bench" print figures. -->
-        <test.excluded>clients,bench</test.excluded>
+        <maven.install.skip>true</maven.install.skip>
     </properties>
 
     <dependencies>
@@ -109,8 +107,7 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <!-- Ignores -DskipTests, so that these tests can run without the unit tests. -->
-                    <skipTests>false</skipTests>
+                    <skipTests>${suite.skipTests}</skipTests>
                     <!-- The tests mostly wait for the caches of the other registries. -->
                     <forkCount>2</forkCount>
                     <reuseForks>false</reuseForks>
@@ -123,4 +120,14 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- Runs the tests, even with -DskipTests: ./dev registry -->
+        <profile>
+            <id>registry</id>
+            <properties>
+                <suite.skipTests>false</suite.skipTests>
+            </properties>
+        </profile>
+    </profiles>
 </project>

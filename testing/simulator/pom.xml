@@ -59,15 +59,6 @@
         </dependency>
     </dependencies>
 
-    <build>
-        <plugins>
-            <plugin>
-                <groupId>org.codehaus.mojo</groupId>
-                <artifactId>flatten-maven-plugin</artifactId>
-            </plugin>
-        </plugins>
-    </build>
-
     <!-- The slow tests of this module need only CPU time, so they have a verb of their own: ./dev simulate -->
     <profiles>
         <profile>
@@ -80,7 +71,7 @@
             <id>simulate</id>
             <properties>
                 <groups>slow</groups>
-                <test.excluded/>
+                <excludedGroups/>
             </properties>
             <build>
                 <plugins>

@@ -2,7 +2,7 @@ package io.gossipdiscovery.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.sample.Demonstration;
+import io.gossipdiscovery.demo.Demonstration;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,11 +23,11 @@ class DemonstrationTest {
 
     @Test
     void thePageShowsAKilledInstanceAndTheReason() {
-        browser.open(demonstration.startFirst());
+        browser.open(demonstration.page());
         browser.await(".counts", "1 up");
         browser.await("#try-it", "Try it");
-        demonstration.start(2);
-        browser.await(".counts", "3 up");
+        demonstration.startOrders();
+        browser.await(".counts", "4 up");
 
         long start = System.nanoTime();
         demonstration.press("k");
@@ -36,19 +36,18 @@ class DemonstrationTest {
         System.out.printf(
                 "%6d ms from the kill until the page shows the reason%n", time.toMillis());
 
-        browser.await("h1", "sample-app-3 died");
-        browser.await("h1", "Calls go to the other 2 instances of sample-app.");
+        browser.await("h1", "orders-3 died");
+        browser.await("h1", "Calls go to the other 2 instances of orders.");
         assertThat(browser.consoleMessages()).isEmpty();
 
         demonstration.press("s");
         browser.await(".last-hour:not(:has([href='#out-of-service']))", "stopped");
         demonstration.press("n");
-        browser.await(".counts", "2 up");
+        browser.await(".counts", "3 up");
 
         demonstration.press("f");
-        demonstration.startCalls();
         browser.await(
-                "#called-less + ul [data-show='sample-app-4']",
+                "#called-less + ul [data-show='orders-1']",
                 "calls failed or were declined; on the others");
     }
 }

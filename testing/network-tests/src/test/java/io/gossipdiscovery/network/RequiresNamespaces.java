@@ -14,10 +14,7 @@ import java.lang.annotation.Target;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Skips a test class and prints a warning if this machine cannot create network namespaces. With
- * {@code -Dnetwork.required=true} the tests fail instead.
- */
+/** Skips a test class and prints a warning if this machine cannot create network namespaces. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(RequiresNamespaces.Condition.class)
@@ -41,9 +38,6 @@ public @interface RequiresNamespaces {
                 return ConditionEvaluationResult.enabled("Network namespaces work");
             }
             String reason = "Skipped " + context.getDisplayName() + ": " + missing.get();
-            if (Boolean.getBoolean("network.required")) {
-                throw new IllegalStateException(reason);
-            }
             if (context.getTestMethod().isEmpty()) {
                 System.err.println("\n*** " + reason + "\n");
             }

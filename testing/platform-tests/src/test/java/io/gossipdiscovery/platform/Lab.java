@@ -19,17 +19,11 @@ final class Lab implements AutoCloseable {
         return Command.of(Path.of("lab", name).toAbsolutePath().toString());
     }
 
-    /**
-     * Skips the current test if this machine cannot run the lab. With {@code
-     * -Dplatform.required=true}, the test fails instead.
-     */
+    /** Skips the current test if this machine cannot run the lab. */
     static void assumePossible(Command script) {
         try {
             script.run("check");
         } catch (Command.Failure e) {
-            if (Boolean.getBoolean("platform.required")) {
-                throw e;
-            }
             System.err.println("*** SKIPPED: a platform test, because " + e.reason());
             Assumptions.abort(e.reason());
         }

@@ -39,12 +39,7 @@ public record AppProcess(ChildProcess process, AppReport report) implements Auto
 
     public static Path jar(String name) {
         Path benchmarks = Path.of(System.getProperty("bench.directory"));
-        return Stream.of(
-                        "app",
-                        "peers/consul",
-                        "peers/eureka",
-                        "peers/eureka-server",
-                        "peers/zookeeper")
+        return Stream.of("app", "peers")
                 .map(module -> benchmarks.resolve(module + "/target/" + name + "-app.jar"))
                 .filter(Files::exists)
                 .findFirst()

@@ -1,11 +1,10 @@
 package io.gossipdiscovery.bench.calls;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The discovery systems that we compare. Each has a jar of the benchmark application. */
+/** The discovery systems that we compare. */
 public enum Discovery {
     GOSSIP,
     EUREKA,
@@ -34,6 +33,7 @@ public enum Discovery {
                             Server.start(
                                     "eureka-server",
                                     List.of(
+                                            "eureka.client.enabled=true",
                                             "eureka.client.register-with-eureka=false",
                                             "eureka.client.fetch-registry=false",
                                             // The default peer is at localhost: the server itself.
@@ -49,15 +49,21 @@ public enum Discovery {
             case GOSSIP -> List.of("gossip.discovery.cluster=bench-" + UUID.randomUUID());
             case EUREKA ->
                     List.of(
+                            "eureka.client.enabled=true",
+                            // Jersey is in the jar only for the server.
+                            "eureka.client.jersey.enabled=false",
                             "eureka.client.service-url.defaultZone=http://127.0.0.1:"
                                     + serverPort
                                     + "/eureka/",
                             // The default contains server.port, which is 0 for all instances.
                             "eureka.instance.instance-id=${spring.application.name}:${random.uuid}");
             case ZOOKEEPER ->
-                    List.of("spring.cloud.zookeeper.connect-string=127.0.0.1:" + serverPort);
+                    List.of(
+                            "spring.cloud.zookeeper.enabled=true",
+                            "spring.cloud.zookeeper.connect-string=127.0.0.1:" + serverPort);
             case CONSUL ->
                     List.of(
+                            "spring.cloud.consul.enabled=true",
                             "spring.cloud.consul.port=" + serverPort,
                             "spring.cloud.consul.discovery.hostname=127.0.0.1",
                             "spring.cloud.consul.discovery.instance-id=app-${random.uuid}",
@@ -68,6 +74,6 @@ public enum Discovery {
 
     /** Returns the name of the application's jar. */
     String jar() {
-        return name().toLowerCase(Locale.ROOT);
+        return this == GOSSIP ? "gossip" : "clients";
     }
 }

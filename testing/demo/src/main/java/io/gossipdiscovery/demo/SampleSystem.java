@@ -1,0 +1,86 @@
+package io.gossipdiscovery.demo;
+
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+
+import tools.jackson.databind.JsonNode;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** One process of {@code shop}, and the processes of {@code orders} that it calls. */
+final class SampleSystem implements AutoCloseable {
+    private final SampleProcess shop;
+    private final List<SampleProcess> orders = new ArrayList<>();
+    private int ordersStarted;
+
+    /** Starts {@code shop}, and does not wait for it. */
+    SampleSystem(String... settings) {
+        shop = new SampleProcess("shop", "shop-1", List.of(settings));
+    }
+
+    SampleProcess shop() {
+        return shop;
+    }
+
+    /** Returns the running instances of {@code orders}, oldest first. */
+    List<SampleProcess> orders() {
+        return List.copyOf(orders);
+    }
+
+    SampleProcess newest() {
+        return orders.get(orders.size() - 1);
+    }
+
+    /** Starts instances of {@code orders}, and waits until {@code shop} lists them. */
+    void startOrders(int count, String... settings) {
+        for (int i = 0; i < count; i++) {
+            orders.add(new SampleProcess("orders", "orders-" + ++ordersStarted, List.of(settings)));
+        }
+        awaitListed();
+    }
+
+    /**
+     * Ends the newest instance of {@code orders}, and returns how long {@code shop} still listed
+     * it.
+     */
+    Duration endNewest(Consumer<SampleProcess> ending) {
+        SampleProcess process = newest();
+        long start = System.nanoTime();
+        ending.accept(process);
+        orders.remove(process);
+        awaitListed();
+        Duration listed = Duration.ofNanos(System.nanoTime() - start);
+        process.awaitEnd();
+        return listed;
+    }
+
+    private void awaitListed() {
+        Set<String> urls = orders.stream().map(SampleProcess::url).collect(Collectors.toSet());
+        await("shop lists exactly " + urls).until(this::listed, urls::equals);
+    }
+
+    private Set<String> listed() {
+        return shop.get("/instances")
+                .valueStream()
+                .map(JsonNode::asString)
+                .collect(Collectors.toSet());
+    }
+
+    static ConditionFactory await(String description) {
+        return Awaitility.await(description)
+                .atMost(Duration.ofMinutes(3))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(50));
+    }
+
+    @Override
+    public void close() {
+        shop.kill();
+        orders.forEach(SampleProcess::kill);
+    }
+}

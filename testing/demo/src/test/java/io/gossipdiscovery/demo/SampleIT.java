@@ -1,0 +1,91 @@
+package io.gossipdiscovery.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Runs the sample from end to end, with real processes. */
+class SampleIT {
+    private static final String PORT = "--gossip.discovery.bind.port=";
+    private static final String SEEDS = "--gossip.discovery.seeds=";
+
+    @AutoClose private final SampleSystem system = new SampleSystem(PORT + 0, SEEDS);
+    private final SampleProcess shop = system.shop();
+    private int calls;
+
+    @Test
+    void shopKeepsAnsweringWhileInstancesOfOrdersComeAndGo() {
+        String seeds = SEEDS + address(shop);
+        system.startOrders(2, PORT + 0, seeds);
+        assertBothClientsReach("orders-1", "orders-2");
+        assertActuatorShowsHealthAndCalls();
+        assertNoWarning(shop);
+        system.orders().forEach(SampleIT::assertNoWarning);
+
+        String address = address(system.newest());
+        system.endNewest(
+                process -> {
+                    process.kill();
+                    assertBothClientsReach("orders-1");
+                });
+
+        system.startOrders(1, PORT + address.split(":")[1], seeds);
+        assertBothClientsReach("orders-1", "orders-3");
+        assertThat(statusesAt(address)).containsExactly("ALIVE");
+
+        system.endNewest(SampleProcess::stop);
+        assertBothClientsReach("orders-1");
+        assertThat(statusesAt(address)).containsExactly("LEFT");
+    }
+
+    /** Calls until each instance has answered. A failed call fails the test at once. */
+    private void assertBothClientsReach(String... instances) {
+        for (String path : List.of("/", "/rest-template")) {
+            Set<String> answered = new HashSet<>();
+            SampleSystem.await(path)
+                    .untilAsserted(
+                            () -> {
+                                for (int i = 0; i < 4; i++) {
+                                    answered.add(shop.get(path).get("servedBy").asString());
+                                    calls++;
+                                }
+                                assertThat(answered).containsExactlyInAnyOrder(instances);
+                            });
+        }
+    }
+
+    private void assertActuatorShowsHealthAndCalls() {
+        assertThat(shop.get("/actuator/health").at("/components/gossip/status").asString())
+                .isEqualTo("UP");
+        assertThat(
+                        shop.get("/actuator/metrics/http.client.requests")
+                                .at("/measurements/0/value")
+                                .asInt())
+                .isEqualTo(calls);
+        assertThatThrownBy(() -> shop.get("/actuator/env")).hasMessageContaining(" 404");
+    }
+
+    private static void assertNoWarning(SampleProcess process) {
+        assertThat(process.log()).doesNotContain(" WARN ", " ERROR ");
+    }
+
+    private List<String> statusesAt(String address) {
+        return shop.get("/actuator/gossip")
+                .get("members")
+                .valueStream()
+                .filter(member -> member.get("address").asString().equals(address))
+                .map(member -> member.get("status").asString())
+                .toList();
+    }
+
+    /** Returns the gossip address, from a member id such as {@code 127.0.0.1:7946#mf3k2a}. */
+    private static String address(SampleProcess process) {
+        return process.get("/actuator/gossip").at("/self/id").asString().split("#")[0];
+    }
+}
