@@ -54,11 +54,23 @@ jobs:
       # .ci/run installs its tools from Debian's packages. Debian 12 has JDK 17.
       image: debian:12
       # The network tests create network namespaces. --init collects the processes that tests kill.
-      options: --init --cap-add NET_ADMIN --cap-add SYS_ADMIN --security-opt apparmor=unconfined
+      options: --init --cap-add NET_ADMIN --cap-add SYS_ADMIN --security-opt apparmor=unconfined --device /dev/net/tun
     steps:
+      # Without Git, the checkout would be a plain download.
+      - run: apt-get update -qq && apt-get install -y -qq git ca-certificates && git config --system safe.directory '*'
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - uses: actions/cache@v4
+        with:
+          path: /root/.m2/repository
+          key: maven-${{ matrix.suite }}-${{ hashFiles('**/pom.xml') }}
+          restore-keys: maven-${{ matrix.suite }}-
+      # Consul, Traefik and actionlint come from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
       # Debian 12 has no JDK 25.
       - if: matrix.suite == 'jdk25'
         uses: actions/setup-java@v5
@@ -67,7 +79,15 @@ jobs:
           java-version: 25
       - env:
           SUITE: ${{ matrix.suite }}
-        run: JAVA_25_HOME=${JAVA_HOME_25_X64:-} bash .ci/run "$SUITE"
+        run: JAVA_25_HOME=${JAVA_HOME_25_X64:-} bash .ci/run --strict "$SUITE"
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.suite }}-reports
+          path: |
+            **/surefire-reports
+            **/failsafe-reports
+            sample-app/target/logs
 
   # These suites use the runner's Docker engine, so they do not run in a container.
   platform:
@@ -87,6 +107,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
+          cache: maven
       - if: matrix.suite == 'kubernetes-ipv6'
         run: |
           echo 'networking: {ipFamily: ipv6}' >>testing/platform-tests/lab/kind.yaml
@@ -102,19 +123,51 @@ jobs:
       - env:
           SUITE: ${{ matrix.suite }}
           CLUSTER_SCRIPT: lab/kind
-        run: KUBECONFIG=$HOME/.kube/config bash .ci/run "$SUITE"
+        run: KUBECONFIG=$HOME/.kube/config bash .ci/run --strict "$SUITE"
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: ${{ matrix.suite }}-failures
-          path: testing/platform-tests/target/failures
+          name: ${{ matrix.suite }}-reports
+          path: |
+            **/surefire-reports
+            **/failsafe-reports
+            testing/platform-tests/target/failures
+
+  # The two commands of the README, with nothing but a JDK and Maven.
+  readme:
+    name: readme (${{ matrix.os }})
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: mvn -Ddemo
+      - run: mvn verify
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.os }}-reports
+          path: |
+            **/surefire-reports
+            **/failsafe-reports
+            sample-app/target/logs
 
   # The one check that main requires. It fails unless all suites have passed.
   passed:
-    needs: [suite, platform]
+    needs: [suite, platform, readme]
     if: always()
     runs-on: ubuntu-latest
     steps:
       - env:
-          RESULTS: ${{ needs.suite.result }} ${{ needs.platform.result }}
-        run: test "$RESULTS" = "success success"
+          RESULTS: ${{ needs.suite.result }} ${{ needs.platform.result }} ${{ needs.readme.result }}
+        run: test "$RESULTS" = "success success success"
