@@ -111,6 +111,12 @@ class BridgeSecurityTest {
     }
 
     @Test
+    void aTokenFileMayHaveWindowsLineEndings() throws IOException {
+        Tokens tokens = new Tokens(tokens("# ours\r\n\r\n" + TOKEN + " read\r\n"));
+        assertThat(tokens.find(TOKEN)).isNotNull();
+    }
+
+    @Test
     void aChangedTokenFileCountsUnlessItIsWrong() throws IOException {
         Tokens tokens = new Tokens(tokens(TOKEN + " read"));
         tokens("half a li");

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,18 +34,22 @@ final class ClusterPage {
 
     /** Returns the page as HTML. Reads its files each time. */
     static String html() {
+        return html(ClusterPage::read);
+    }
+
+    static String html(UnaryOperator<String> files) {
+        // A browser converts line endings to LF before it checks the hashes.
         String html =
-                FILE.matcher(read("page.html"))
-                        .replaceAll(file -> Matcher.quoteReplacement(content(file.group(1))));
+                FILE.matcher(files.apply("page.html"))
+                        .replaceAll(it -> Matcher.quoteReplacement(content(it.group(1), files)))
+                        .replace("\r\n", "\n");
         return html.replace(
                 HASHES,
                 "script-src " + hashes("script", html) + "; style-src " + hashes("style", html));
     }
 
-    private static String content(String file) {
-        return file.equals(MAIN_MODULE)
-                ? JavaScriptBundler.link(file, ClusterPage::read)
-                : read(file);
+    private static String content(String file, UnaryOperator<String> files) {
+        return file.equals(MAIN_MODULE) ? JavaScriptBundler.link(file, files) : files.apply(file);
     }
 
     static String read(String file) {

@@ -47,6 +47,12 @@ class ClusterPageTest {
     }
 
     @Test
+    void isTheSameIfItsFilesHaveWindowsLineEndings() {
+        assertThat(ClusterPage.html(file -> ClusterPage.read(file).replace("\n", "\r\n")))
+                .isEqualTo(html);
+    }
+
+    @Test
     void isSmallerThan50KilobytesCompressed() throws IOException {
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
         try (GZIPOutputStream gzip = new GZIPOutputStream(compressed)) {

@@ -113,7 +113,7 @@ class ConfigMappingTest {
 
     @Test
     void theKeyCanBeInAFile(@TempDir Path directory) throws IOException {
-        Path file = Files.writeString(directory.resolve("key"), KEY + "\n");
+        Path file = Files.writeString(directory.resolve("key"), KEY + "\r\n");
 
         NodeConfig config = map("bind.address=10.0.0.7", "security.key-file=" + file);
         assertThat(config.security().keyFile()).isEqualTo(file.toString());
