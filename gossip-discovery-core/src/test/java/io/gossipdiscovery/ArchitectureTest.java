@@ -290,7 +290,7 @@ class ArchitectureTest {
     }
 
     private static boolean isMain(Path file) {
-        return file.toString().contains("src/main/java");
+        return file.toString().replace('\\', '/').contains("src/main/java");
     }
 
     /** All Java files of all modules. */

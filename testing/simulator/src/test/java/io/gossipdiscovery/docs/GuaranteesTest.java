@@ -53,7 +53,7 @@ class GuaranteesTest {
     private static List<Path> testSources() throws IOException {
         try (Stream<Path> files = Files.walk(ROOT)) {
             return files.filter(file -> file.toString().endsWith(".java"))
-                    .filter(file -> file.toString().contains("/src/test/"))
+                    .filter(file -> file.toString().replace('\\', '/').contains("/src/test/"))
                     .toList();
         }
     }

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.Locale;
+
 class GossipServiceRegistryTest {
     private static final Instance CART = Instance.of("cart", "cart-1", "127.0.0.1", 8080);
 
@@ -48,7 +50,7 @@ class GossipServiceRegistryTest {
         registry.register(registration);
         registry.setStatus(registration, status);
 
-        InstanceStatus expected = InstanceStatus.valueOf(status.trim().toUpperCase());
+        InstanceStatus expected = InstanceStatus.valueOf(status.trim().toUpperCase(Locale.ROOT));
         awaitStatus(expected);
         assertThat(registry.<String>getStatus(registration)).isEqualTo(expected.name());
     }

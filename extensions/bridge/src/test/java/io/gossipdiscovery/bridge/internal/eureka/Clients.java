@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.zip.GZIPInputStream;
 
 /** Sends what Eureka's clients send. */
@@ -28,7 +29,7 @@ final class Clients {
     static JsonObject spring(String app, String id, String host, int port) {
         return JsonParser.parseString(
                         """
-                        {"instanceId": "%2$s", "app": "%1$S", "hostName": "%3$s", "ipAddr": "10.120.130.140",
+                        {"instanceId": "%2$s", "app": "%5$s", "hostName": "%3$s", "ipAddr": "10.120.130.140",
                          "status": "UP", "overriddenStatus": "UNKNOWN",
                          "port": {"$": %4$d, "@enabled": "true"}, "securePort": {"$": 443, "@enabled": "false"},
                          "countryId": 1,
@@ -42,7 +43,7 @@ final class Clients {
                          "vipAddress": "%1$s", "secureVipAddress": "%1$s", "isCoordinatingDiscoveryServer": "false",
                          "lastUpdatedTimestamp": "1767225600000", "lastDirtyTimestamp": "1767225600000", "actionType": "ADDED"}
                         """
-                                .formatted(app, id, host, port))
+                                .formatted(app, id, host, port, app.toUpperCase(Locale.ROOT)))
                 .getAsJsonObject();
     }
 

@@ -39,7 +39,10 @@ class JarIT {
             command.addAll(List.of("-jar", JAR.toString()));
             command.addAll(List.of(cluster.withSeed(verb, "--json")));
 
-            Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            ProcessBuilder java = new ProcessBuilder(command).redirectErrorStream(true);
+            // The JVM would print these options in front of the output.
+            java.environment().remove("JAVA_TOOL_OPTIONS");
+            Process process = java.start();
             String output =
                     new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
