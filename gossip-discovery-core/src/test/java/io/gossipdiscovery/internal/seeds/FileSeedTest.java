@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.model.Address;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -45,6 +48,8 @@ class FileSeedTest {
      * ..1}.
      */
     @Test
+    @Tag("linux")
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Symbolic links need a privilege on Windows")
     void aReplacedConfigMapIsRead() throws IOException {
         content("..1", "127.0.0.8:7946");
         content("..2", "127.0.0.9:7946");

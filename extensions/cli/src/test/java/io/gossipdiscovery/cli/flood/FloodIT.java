@@ -39,7 +39,8 @@ import java.util.function.IntFunction;
  * larger.
  */
 @Tag("slow")
-@EnabledOnOs(OS.LINUX) // other systems have only one loopback address
+@Tag("linux")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "The flood needs a loopback address of its own")
 class FloodIT {
 
     private static final int CONNECTIONS = Integer.getInteger("flood.connections", 2000);

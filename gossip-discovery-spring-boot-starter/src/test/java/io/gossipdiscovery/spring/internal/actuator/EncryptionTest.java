@@ -194,7 +194,8 @@ class EncryptionTest {
 
     @ParameterizedTest
     @CsvSource({"rw-r--r--, true", "rw-r-----, false"})
-    @DisabledOnOs(OS.WINDOWS)
+    @Tag("linux")
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no POSIX permissions")
     void aKeyFileThatAllUsersCanReadIsReported(
             String mode, boolean isReported, CapturedOutput output) throws IOException {
         Path file =

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.cloud.client.ServiceInstance;
@@ -286,6 +288,10 @@ class FailedCallsTest {
     }
 
     @Test
+    @Tag("linux")
+    @EnabledOnOs(
+            value = OS.LINUX,
+            disabledReason = "Other systems may refuse when a backlog is full")
     void anInstanceThatDoesNotAcceptConnectionsIsEjectedButNotReported() throws IOException {
         GossipDiscovery owner = providers.get(0).node.discovery();
         try (FullBacklog server = new FullBacklog()) {

@@ -10,6 +10,7 @@ import io.gossipdiscovery.model.Instance;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.net.InetSocketAddress;
@@ -161,6 +162,7 @@ class BlockingQueryTest {
     }
 
     @Test
+    @Tag("linux")
     void fiveThousandQueriesWaitWithoutThreadsAndShareOneAnswer() throws Exception {
         assumeTrue(
                 ConnectionQuotas.Limits.standard().connections() > 6000,

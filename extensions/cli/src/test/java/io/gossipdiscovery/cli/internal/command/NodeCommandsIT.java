@@ -36,7 +36,8 @@ import java.util.List;
 import java.util.Map;
 
 /** Runs {@code gossip agent} and {@code gossip run} as processes, and sends them signals. */
-@DisabledOnOs(OS.WINDOWS)
+@Tag("linux")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no POSIX signals")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("slow")
 class NodeCommandsIT {
@@ -225,7 +226,7 @@ class NodeCommandsIT {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "Only Linux has /proc")
     void theProgramStartsWithNoBlockedSignal() throws Exception {
         assumeTrue(new ProcessBuilder("env", "--default-signal", "true").start().waitFor() == 0);
 

@@ -21,6 +21,7 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -99,7 +100,8 @@ class TerminalTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @Tag("linux")
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no POSIX permissions")
     void theDebugFileIsEscapedAndOnlyItsOwnerCanReadIt(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("debug.txt");
 
