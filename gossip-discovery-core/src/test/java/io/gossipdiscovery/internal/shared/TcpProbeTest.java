@@ -22,13 +22,17 @@ class TcpProbeTest {
 
     @Test
     void aPortAcceptsOnlyIfAProgramListens() throws IOException {
-        try (ServerSocket listening = new ServerSocket(0, 1, LOOPBACK);
-                Socket onlyBound = new Socket()) {
-            onlyBound.bind(new InetSocketAddress(LOOPBACK, 0));
+        try (ServerSocket listening = new ServerSocket(0, 5, LOOPBACK);
+                Socket client = new Socket()) {
+            // The port of a client is reserved and refuses connections. If the socket were only
+            // bound,
+            // macOS would let them time out.
+            client.bind(new InetSocketAddress(LOOPBACK, 0));
+            client.connect(listening.getLocalSocketAddress());
 
             assertThat(TcpProbe.once(LOOPBACK.getHostAddress(), listening.getLocalPort(), PATIENT))
                     .isEqualTo(Result.ACCEPTED);
-            assertThat(TcpProbe.once(LOOPBACK.getHostAddress(), onlyBound.getLocalPort(), PATIENT))
+            assertThat(TcpProbe.once(LOOPBACK.getHostAddress(), client.getLocalPort(), PATIENT))
                     .isEqualTo(Result.REFUSED);
         }
     }

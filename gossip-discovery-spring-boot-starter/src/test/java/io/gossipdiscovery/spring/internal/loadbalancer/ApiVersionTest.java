@@ -27,6 +27,7 @@ import org.springframework.web.client.RestClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
@@ -83,8 +84,13 @@ class ApiVersionTest {
                                 + fallsBack,
                         "spring.cloud.discovery.reactive.enabled=" + reactive);
         InetSocketAddress address;
-        try (Socket refusing = new Socket()) {
+        try (ServerSocket peer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Socket refusing = new Socket()) {
+            // The port of a client is reserved and refuses connections. If the socket were only
+            // bound,
+            // macOS would let them time out.
             refusing.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            refusing.connect(peer.getLocalSocketAddress());
             address = (InetSocketAddress) refusing.getLocalSocketAddress();
             caller.getBean(GossipNode.class)
                     .discovery()
