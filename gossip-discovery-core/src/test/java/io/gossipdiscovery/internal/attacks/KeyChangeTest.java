@@ -119,7 +119,7 @@ class KeyChangeTest {
             NodeConfig config =
                     NodeConfig.local()
                             .cluster(CLUSTER)
-                            .bind("127.0.0." + (node + 1), 0)
+                            .bind("127.0.0.1", 0)
                             .probe(PROBE)
                             .security(
                                     NodeConfig.lan().security().withKeyFile(file(node).toString()));

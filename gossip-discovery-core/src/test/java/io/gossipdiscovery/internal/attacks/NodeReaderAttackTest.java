@@ -114,7 +114,7 @@ class NodeReaderAttackTest {
 
         private Proxy(BiFunction<Integer, byte[], byte[]> answers) throws IOException {
             this.answers = answers;
-            server = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.66"));
+            server = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
             Thread thread = new Thread(this::run, "proxy");
             thread.setDaemon(true);
             thread.start();

@@ -210,7 +210,7 @@ class OutsiderTest {
     void withAKeyNodesConnectToNobodyThatAStrangerNames() throws IOException {
         try (ServerSocketChannel bystander = ServerSocketChannel.open();
                 TappedCluster plain = cluster(PLAIN)) {
-            bystander.bind(new InetSocketAddress("127.0.0.77", 0)).configureBlocking(false);
+            bystander.bind(new InetSocketAddress("127.0.0.1", 0)).configureBlocking(false);
             Address address = address(bystander.getLocalAddress());
             Message ping = new Message.Ping(1, 1, 0);
 
@@ -237,7 +237,7 @@ class OutsiderTest {
     /** Otherwise, a stranger could make the nodes flood another host. */
     @Test
     void withAKeyABystanderGetsLessThanTheStrangerSends() throws IOException {
-        try (DatagramSocket bystander = new DatagramSocket(new InetSocketAddress("127.0.0.77", 0));
+        try (DatagramSocket bystander = new DatagramSocket(new InetSocketAddress("127.0.0.1", 0));
                 TappedCluster plain = cluster(PLAIN)) {
             bystander.setSoTimeout(20_000);
             Address address = address(bystander.getLocalSocketAddress());

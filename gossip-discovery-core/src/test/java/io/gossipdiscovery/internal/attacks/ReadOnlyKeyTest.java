@@ -165,7 +165,7 @@ class ReadOnlyKeyTest {
     }
 
     private static FutureTask<List<Member>> readFromFalseNode(String key) throws IOException {
-        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.66"))) {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             Address at = Address.of(server.getInetAddress(), server.getLocalPort());
             FutureTask<List<Member>> reading = new FutureTask<>(() -> reader(KEY).members(at));
             new Thread(reading).start();

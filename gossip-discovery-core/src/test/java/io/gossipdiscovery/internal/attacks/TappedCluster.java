@@ -52,11 +52,7 @@ final class TappedCluster implements AutoCloseable {
         GossipDiscovery before = nodes.get(number);
         int port = before == null ? 0 : before.self().address().port();
         NodeConfig config =
-                NodeConfig.local()
-                        .cluster(NAME)
-                        .bind("127.0.0." + number, port)
-                        .probe(PROBE)
-                        .key(key);
+                NodeConfig.local().cluster(NAME).bind("127.0.0.1", port).probe(PROBE).key(key);
         List<Address> seeds = nodes.values().stream().map(n -> n.self().address()).toList();
         nodes.put(number, RunningNode.start(config, () -> seeds, network, changes));
     }

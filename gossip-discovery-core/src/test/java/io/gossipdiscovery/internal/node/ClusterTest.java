@@ -40,10 +40,10 @@ class ClusterTest {
 
     @Test
     void nodesFindEachOtherAndTheirServices() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery one = nodes.start();
         one.register(instance("cart", "1"));
-        GossipDiscovery two = nodes.at("127.0.0.2", one);
-        GossipDiscovery three = nodes.at("127.0.0.3", one);
+        GossipDiscovery two = nodes.start(one);
+        GossipDiscovery three = nodes.start(one);
         two.joined().join();
         two.register(instance("cart", "2"));
         three.register(instance("stock", "3"));
@@ -57,8 +57,8 @@ class ClusterTest {
 
     @Test
     void changesOfAnInstanceArriveEverywhere() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
-        GossipDiscovery two = nodes.at("127.0.0.2", one);
+        GossipDiscovery one = nodes.start();
+        GossipDiscovery two = nodes.start(one);
         Instance cart = instance("cart", "1");
         one.register(cart);
         awaitListed(two, "cart", "1");
@@ -75,8 +75,8 @@ class ClusterTest {
 
     @Test
     void metadataTooLargeForUdpIsSentByTcp() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
-        GossipDiscovery two = nodes.at("127.0.0.2", one);
+        GossipDiscovery one = nodes.start();
+        GossipDiscovery two = nodes.start(one);
         Map<String, String> much = new TreeMap<>();
         for (int i = 0; i < 4; i++) {
             much.put("key" + i, "v".repeat(1000));
@@ -91,8 +91,8 @@ class ClusterTest {
 
     @Test
     void aNodeThatLeavesIsRemovedFromTheCatalog() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
-        GossipDiscovery two = nodes.at("127.0.0.2", one);
+        GossipDiscovery one = nodes.start();
+        GossipDiscovery two = nodes.start(one);
         two.register(instance("cart", "2"));
         awaitAllKnown(one, two);
         awaitListed(one, "cart", "2");
@@ -104,11 +104,11 @@ class ClusterTest {
 
     @Test
     void aWatcherOfMembersGetsTheLatestMembers() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery one = nodes.start();
         AtomicReference<List<Member>> latest = new AtomicReference<>();
         one.watch(one::members, latest::set, task -> new Thread(task).start());
-        GossipDiscovery two = nodes.at("127.0.0.2", one);
-        GossipDiscovery three = nodes.at("127.0.0.3", one);
+        GossipDiscovery two = nodes.start(one);
+        GossipDiscovery three = nodes.start(one);
         awaitAllKnown(one, two, three);
         three.leave(Duration.ofSeconds(30)).join();
         awaitStatus(one, three.self().address(), MemberStatus.LEFT);
@@ -117,9 +117,9 @@ class ClusterTest {
 
     @Test
     void aNodeThatStopsWithoutLeavingIsDeclaredDead() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
-        GossipDiscovery two = nodes.at("127.0.0.2", one);
-        GossipDiscovery three = nodes.at("127.0.0.3", one);
+        GossipDiscovery one = nodes.start();
+        GossipDiscovery two = nodes.start(one);
+        GossipDiscovery three = nodes.start(one);
         two.register(instance("cart", "2"));
         awaitAllKnown(one, two, three);
         awaitListed(one, "cart", "2");
@@ -137,17 +137,16 @@ class ClusterTest {
 
     @Test
     void aRestartAtTheSamePortHasAHigherGeneration() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
-        GossipDiscovery two = nodes.at("127.0.0.2", one);
+        GossipDiscovery one = nodes.start();
+        GossipDiscovery two = nodes.start(one);
         two.register(instance("cart", "before"));
         awaitListed(one, "cart", "before");
         NodeId before = two.self();
         two.close();
         GossipDiscovery again =
-                nodes.start(
-                        "127.0.0.2",
+                nodes.startWith(
                         config ->
-                                config.bind("127.0.0.2", before.address().port())
+                                config.bind("127.0.0.1", before.address().port())
                                         .seeds(one.self().address().toString()));
         again.register(instance("cart", "after"));
         awaitListed(one, "cart", "after");
@@ -159,10 +158,9 @@ class ClusterTest {
 
     @Test
     void nodesOfAnotherClusterAreIgnored() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery one = nodes.start();
         GossipDiscovery other =
-                nodes.start(
-                        "127.0.0.2",
+                nodes.startWith(
                         config -> config.cluster("other").seeds(one.self().address().toString()));
         other.register(instance("cart", "other"));
         Await.until("refused", () -> one.diagnostics().counters().get("rejected.cluster") >= 2);
@@ -173,7 +171,7 @@ class ClusterTest {
 
     @Test
     void seedsMayIncludeTheNodeItself() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery one = nodes.start();
         Address own = new Address(one.self().address().high(), one.self().address().low(), 1);
         GossipDiscovery two =
                 nodes.add(
@@ -185,7 +183,7 @@ class ClusterTest {
 
     @Test
     void manyNodesRunInOneJvm() {
-        GossipDiscovery first = nodes.at("127.0.0.1");
+        GossipDiscovery first = nodes.start();
         first.register(instance("cart", "0"));
         GossipDiscovery[] all = new GossipDiscovery[24];
         String[] ids = new String[all.length];
@@ -193,7 +191,7 @@ class ClusterTest {
         ids[0] = "0";
         for (int i = 1; i < all.length; i++) {
             ids[i] = "" + i;
-            all[i] = nodes.at("127.0.0." + (1 + i % 3), first);
+            all[i] = nodes.start(first);
             all[i].register(instance("cart", ids[i]));
         }
         awaitAllKnown(all);
@@ -205,8 +203,8 @@ class ClusterTest {
     @Test
     void afterAPauseANodeReadsPacketsBeforeItSuspectsOthers() {
         Stall stall = new Stall();
-        GossipDiscovery one = nodes.at("127.0.0.1");
-        GossipDiscovery two = nodes.at("127.0.0.2", one, stall);
+        GossipDiscovery one = nodes.start();
+        GossipDiscovery two = nodes.start(one, stall);
         awaitAllKnown(one, two);
         stall.asked = true;
         awaitStatus(one, two.self().address(), MemberStatus.SUSPECT);

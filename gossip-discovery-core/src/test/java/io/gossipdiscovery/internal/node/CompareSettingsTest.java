@@ -27,8 +27,7 @@ class CompareSettingsTest {
         GossipDiscovery one = start();
         GossipDiscovery two = start(one.self().address().toString());
         GossipDiscovery three =
-                nodes.start(
-                        "127.0.0.1",
+                nodes.startWith(
                         config ->
                                 config.key(KEY)
                                         .seeds(one.self().address().toString())
@@ -57,7 +56,7 @@ class CompareSettingsTest {
     }
 
     private GossipDiscovery start(String... seeds) {
-        return nodes.start("127.0.0.1", config -> config.key(KEY).seeds(seeds));
+        return nodes.startWith(config -> config.key(KEY).seeds(seeds));
     }
 
     private static String name(GossipDiscovery node) {

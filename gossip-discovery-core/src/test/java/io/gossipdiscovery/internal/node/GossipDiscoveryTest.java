@@ -40,7 +40,7 @@ class GossipDiscoveryTest {
 
     @Test
     void aStartedNodeKnowsItself() {
-        GossipDiscovery node = nodes.at("127.0.0.1");
+        GossipDiscovery node = nodes.start();
         assertThat(node.members()).extracting(Member::id).containsExactly(node.self());
         assertThat(node.self().address().host()).isEqualTo("127.0.0.1");
         assertThat(node.diagnostics().localHealth()).isZero();
@@ -51,7 +51,7 @@ class GossipDiscoveryTest {
 
     @Test
     void registeringTheSameIdReplaces() {
-        GossipDiscovery node = nodes.at("127.0.0.1");
+        GossipDiscovery node = nodes.start();
         node.register(instance("cart", "1"));
         node.register(instance("CART", "1").withVersion("2"));
         assertThat(node.registered())
@@ -61,7 +61,7 @@ class GossipDiscoveryTest {
 
     @Test
     void moreThanTheLimitsIsRefusedAndChangesNothing() {
-        GossipDiscovery node = nodes.at("127.0.0.1");
+        GossipDiscovery node = nodes.start();
         for (int i = 0; i < Limits.INSTANCES; i++) {
             node.register(instance("cart", "" + i));
         }
@@ -73,7 +73,7 @@ class GossipDiscoveryTest {
 
     @Test
     void severalInstancesAreReplacedTogetherOrNotAtAll() {
-        GossipDiscovery node = nodes.at("127.0.0.1");
+        GossipDiscovery node = nodes.start();
         Instance cart = instance("cart", "1");
         Instance stock = instance("stock", "1");
         node.register(cart);
@@ -94,7 +94,7 @@ class GossipDiscoveryTest {
     @Test
     void registrationsInQuickSuccessionAreSentTogether() {
         Gate gate = new Gate();
-        GossipDiscovery node = nodes.at("127.0.0.1", gate);
+        GossipDiscovery node = nodes.start(gate);
         long before = version(node);
         node.register(instance("cart", "0"));
         Await.until("the event loop is blocked", () -> gate.isReached);
@@ -108,18 +108,18 @@ class GossipDiscoveryTest {
 
     @Test
     void joinedCompletesOutsideTheEventLoop() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery one = nodes.start();
         assertThat(one.joined()).isNotDone();
         CompletableFuture<String> thread =
                 one.joined().thenApply(none -> Thread.currentThread().getName());
-        GossipDiscovery two = nodes.at("127.0.0.2", one);
+        GossipDiscovery two = nodes.start(one);
         assertThat(thread.join()).isNotEqualTo("gossip-" + one.self().address().port());
         two.joined().join();
     }
 
     @Test
     void watchersGetTheLatestCatalog() {
-        GossipDiscovery node = nodes.at("127.0.0.1");
+        GossipDiscovery node = nodes.start();
         List<Catalog> seen = new CopyOnWriteArrayList<>();
         node.watch(seen::add);
         Await.until("the first call", () -> seen.size() == 1);
@@ -131,7 +131,7 @@ class GossipDiscoveryTest {
 
     @Test
     void aWatcherThatHangsDelaysNothingElse() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery one = nodes.start();
         CountDownLatch hung = new CountDownLatch(1);
         CountDownLatch over = new CountDownLatch(1);
         one.watch(
@@ -143,7 +143,7 @@ class GossipDiscoveryTest {
         CountDownLatch elsewhere = new CountDownLatch(2);
         one.watch(one::catalog, catalog -> elsewhere.countDown(), task -> new Thread(task).start());
         Await.until("the first call", () -> elsewhere.getCount() < 2);
-        GossipDiscovery two = nodes.at("127.0.0.2", one);
+        GossipDiscovery two = nodes.start(one);
         two.register(instance("cart", "2"));
         awaitAllKnown(one, two);
         awaitListed(one, "cart", "2");
@@ -162,8 +162,8 @@ class GossipDiscoveryTest {
                         throw new IllegalStateException("on purpose: the test of a bad instrument");
                     }
                 };
-        GossipDiscovery one = nodes.at("127.0.0.1", bad);
-        GossipDiscovery two = nodes.at("127.0.0.2", one);
+        GossipDiscovery one = nodes.start(bad);
+        GossipDiscovery two = nodes.start(one);
         awaitAllKnown(one, two);
         assertThat(one.diagnostics().counters().get("failures"))
                 .isPositive()
@@ -172,8 +172,8 @@ class GossipDiscoveryTest {
 
     @Test
     void aClosedNodeStillReturnsTheLastCatalog() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
-        GossipDiscovery two = nodes.at("127.0.0.2", one);
+        GossipDiscovery one = nodes.start();
+        GossipDiscovery two = nodes.start(one);
         assertThat(NodeAccess.inspect(one).cpuTime()).isPositive();
         two.register(instance("cart", "2"));
         awaitListed(one, "cart", "2");
@@ -192,7 +192,7 @@ class GossipDiscoveryTest {
 
     @Test
     void closeReleasesPortAndThreads() throws IOException {
-        GossipDiscovery node = nodes.at("127.0.0.1");
+        GossipDiscovery node = nodes.start();
         node.watch(catalog -> {});
         Address address = node.self().address();
         node.close();
@@ -210,7 +210,7 @@ class GossipDiscoveryTest {
 
     @Test
     void aWatcherMayCloseItsNode() {
-        GossipDiscovery node = nodes.at("127.0.0.1");
+        GossipDiscovery node = nodes.start();
         CountDownLatch closed = new CountDownLatch(1);
         node.watch(
                 catalog -> {
@@ -226,7 +226,7 @@ class GossipDiscoveryTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aWatcherMayWaitForItsNodeToLeave(boolean direct) {
-        GossipDiscovery node = nodes.at("127.0.0.1");
+        GossipDiscovery node = nodes.start();
         CountDownLatch left = new CountDownLatch(1);
         Consumer<Catalog> leaver =
                 catalog -> {
@@ -247,7 +247,7 @@ class GossipDiscoveryTest {
 
     @Test
     void closeEndsTheWaitForOtherNodes() {
-        GossipDiscovery node = nodes.at("127.0.0.1");
+        GossipDiscovery node = nodes.start();
         CompletableFuture<Void> joined = node.joined();
         node.close();
         assertThat(joined).isCompletedExceptionally();
@@ -255,7 +255,7 @@ class GossipDiscoveryTest {
 
     @Test
     void aNodeWithoutPeersCanLeave() {
-        GossipDiscovery node = nodes.at("127.0.0.1");
+        GossipDiscovery node = nodes.start();
         CompletableFuture<Void> left = node.leave(Duration.ofSeconds(30));
         assertThat(node.leave(Duration.ofSeconds(30))).succeedsWithin(Duration.ofSeconds(20));
         assertThat(left).succeedsWithin(Duration.ofSeconds(20));
@@ -265,7 +265,7 @@ class GossipDiscoveryTest {
     @Test
     void leaveEndsAfterItsTimeout() {
         Gate gate = new Gate();
-        GossipDiscovery node = nodes.at("127.0.0.1", gate);
+        GossipDiscovery node = nodes.start(gate);
         node.register(instance("cart", "1"));
         Await.until("the event loop is blocked", () -> gate.isReached);
         CompletableFuture<Void> left = node.leave(Duration.ofMillis(1));

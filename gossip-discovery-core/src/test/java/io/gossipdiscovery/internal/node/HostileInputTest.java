@@ -136,7 +136,7 @@ class HostileInputTest {
                 "all are counted",
                 () -> rejections(node).values().stream().mapToLong(n -> n).sum() == all.size(),
                 node.diagnostics()::counters);
-        GossipDiscovery two = nodes.at("127.0.0.2", node);
+        GossipDiscovery two = nodes.start(node);
         two.register(instance("stock", "1"));
         awaitAllKnown(node, two);
         awaitListed(node, "stock", "1");

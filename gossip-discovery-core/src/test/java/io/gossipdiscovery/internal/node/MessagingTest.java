@@ -71,7 +71,7 @@ class MessagingTest {
 
     @Test
     void subscribersThatFailOrEndDoNotStopOthers() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery one = nodes.start();
         Queue<String> received = new ConcurrentLinkedQueue<>();
         one.messaging()
                 .subscribe(
@@ -96,7 +96,7 @@ class MessagingTest {
         Queue<String> received = new ConcurrentLinkedQueue<>();
         queue.subscribe("test", event -> received.add("event " + event.number()));
         queue.onEventsLost(lost -> received.add("lost " + lost.from() + "-" + lost.to()));
-        GossipDiscovery publisher = nodes.at("127.0.0.1");
+        GossipDiscovery publisher = nodes.start();
         int fitting = (int) (CallbackQueue.MAX_WAITING_BYTES / Limits.PAYLOAD_BYTES);
 
         for (long number = 1; number <= fitting + 2; number++) {
@@ -117,7 +117,7 @@ class MessagingTest {
 
     @Test
     void aNodeThatPublishesTooMuchGetsAnError() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery one = nodes.start();
         byte[] large = new byte[Limits.PAYLOAD_BYTES];
         assertThatThrownBy(
                         () -> {
@@ -184,7 +184,7 @@ class MessagingTest {
 
     @Test
     void aClosedNodeSendsNothing() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery one = nodes.start();
         one.close();
         assertThatThrownBy(() -> one.messaging().publish("test", NOTHING))
                 .isInstanceOf(IllegalStateException.class);
@@ -201,9 +201,9 @@ class MessagingTest {
     }
 
     private GossipDiscovery[] three() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
-        GossipDiscovery two = nodes.at("127.0.0.1", one);
-        GossipDiscovery three = nodes.at("127.0.0.1", one);
+        GossipDiscovery one = nodes.start();
+        GossipDiscovery two = nodes.start(one);
+        GossipDiscovery three = nodes.start(one);
         awaitAllKnown(one, two, three);
         return new GossipDiscovery[] {one, two, three};
     }

@@ -26,7 +26,7 @@ class MessagingUnderStrainTest {
     private static final byte[] NOTHING = {};
 
     @RegisterExtension final Nodes nodes = new Nodes();
-    private final GossipDiscovery one = nodes.at("127.0.0.1");
+    private final GossipDiscovery one = nodes.start();
     private final AtomicInteger received = new AtomicInteger();
     private final AtomicInteger losses = new AtomicInteger();
 
@@ -41,7 +41,7 @@ class MessagingUnderStrainTest {
     @Test
     void aJobThatPublishesAndLeavesAtOnceLosesNothing() {
         countEvents();
-        GossipDiscovery job = nodes.at("127.0.0.1", one);
+        GossipDiscovery job = nodes.start(one);
 
         for (int i = 0; i < 5_000; i++) {
             job.messaging().publish("test", new byte[20]);
@@ -65,7 +65,7 @@ class MessagingUnderStrainTest {
                     }
                 };
         // Its event loop sends nothing during the burst.
-        GossipDiscovery publisher = nodes.at("127.0.0.1", one, slowAtFirst);
+        GossipDiscovery publisher = nodes.start(one, slowAtFirst);
         Nodes.awaitAllKnown(one, publisher);
         publisher.messaging().publish("other", NOTHING);
         isSlow.join();

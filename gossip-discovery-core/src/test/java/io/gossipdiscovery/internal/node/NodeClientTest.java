@@ -109,7 +109,7 @@ class NodeClientTest {
     }
 
     private GossipDiscovery encrypted(String... seeds) {
-        return nodes.start("127.0.0.1", config -> config.key(KEY).seeds(seeds));
+        return nodes.startWith(config -> config.key(KEY).seeds(seeds));
     }
 
     private static NodeConfig config(String key) {
@@ -122,7 +122,7 @@ class NodeClientTest {
         node.register(instance("cart", "1"));
         awaitListed(node, "cart", "1");
         String seed = node.self().address().toString();
-        NodeClient reader = new NodeClient(config(KEY).seeds("127.0.0.9:1", seed));
+        NodeClient reader = new NodeClient(config(KEY).seeds("127.0.0.1:1", seed));
         assertThat(reader.catalog().services()).containsExactly("cart");
         assertThatIOException()
                 .isThrownBy(this.reader::catalog)
@@ -131,10 +131,10 @@ class NodeClientTest {
 
     @Test
     void aViewMayNeedSeveralPackets() throws IOException {
-        GossipDiscovery seed = nodes.at("127.0.0.1");
+        GossipDiscovery seed = nodes.start();
         Map<String, String> large = Map.of("a", "x".repeat(1000), "b", "y".repeat(1000));
         for (int node = 2; node < 12; node++) {
-            GossipDiscovery other = nodes.at("127.0.0." + node, seed);
+            GossipDiscovery other = nodes.start(seed);
             for (int i = 0; i < 25; i++) {
                 other.register(instance("large", node + "-" + i).withMetadata(large));
             }

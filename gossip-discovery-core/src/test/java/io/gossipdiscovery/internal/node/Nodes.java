@@ -26,18 +26,17 @@ public final class Nodes implements AfterEachCallback {
     private final List<GossipDiscovery> nodes = new ArrayList<>();
 
     /** Starts a node without seeds on any free port. */
-    GossipDiscovery at(String host, SwimListener... instruments) {
-        return start(host, config -> config, instruments);
+    GossipDiscovery start(SwimListener... instruments) {
+        return startWith(config -> config, instruments);
     }
 
     /** Starts a node with another one as its seed. */
-    GossipDiscovery at(String host, GossipDiscovery seed, SwimListener... instruments) {
-        return start(host, config -> config.seeds(seed.self().address().toString()), instruments);
+    GossipDiscovery start(GossipDiscovery seed, SwimListener... instruments) {
+        return startWith(config -> config.seeds(seed.self().address().toString()), instruments);
     }
 
-    GossipDiscovery start(
-            String host, UnaryOperator<NodeConfig> differences, SwimListener... instruments) {
-        NodeConfig config = NodeConfig.local().cluster("test").bind(host, 0);
+    GossipDiscovery startWith(UnaryOperator<NodeConfig> differences, SwimListener... instruments) {
+        NodeConfig config = NodeConfig.local().cluster("test").bind("127.0.0.1", 0);
         return add(RunningNode.start(differences.apply(config), instruments));
     }
 

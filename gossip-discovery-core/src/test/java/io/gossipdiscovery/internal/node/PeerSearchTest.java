@@ -30,9 +30,9 @@ class PeerSearchTest {
 
     @Test
     void aFileThatIsWrittenLaterLeadsToTheCluster(@TempDir Path directory) throws IOException {
-        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery one = nodes.start();
         Path file = directory.resolve("seeds");
-        GossipDiscovery two = nodes.start("127.0.0.2", config -> config.seeds("file:" + file));
+        GossipDiscovery two = nodes.startWith(config -> config.seeds("file:" + file));
         Files.writeString(file, one.self().address().toString());
         awaitAllKnown(one, two);
     }
@@ -43,10 +43,10 @@ class PeerSearchTest {
         try (ServerSocket free = new ServerSocket(0)) {
             port = free.getLocalPort();
         }
-        GossipDiscovery other = nodes.start("127.0.0.2", config -> config.cluster("other"));
+        GossipDiscovery other = nodes.startWith(config -> config.cluster("other"));
         String stranger = other.self().address().toString();
         String gone = "127.0.0.1:" + port;
-        GossipDiscovery node = nodes.start("127.0.0.1", config -> config.seeds(gone, stranger));
+        GossipDiscovery node = nodes.startWith(config -> config.seeds(gone, stranger));
         Await.until(
                 "both reasons are known",
                 () ->
@@ -61,7 +61,7 @@ class PeerSearchTest {
 
     @Test
     void aNodeWithoutPeersAsksAgainAfterAFailure() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery one = nodes.start();
         AtomicInteger calls = new AtomicInteger();
         SeedSource unreliable =
                 () -> {
@@ -70,12 +70,12 @@ class PeerSearchTest {
                     }
                     return List.of(one.self().address());
                 };
-        awaitAllKnown(one, start("127.0.0.2", unreliable));
+        awaitAllKnown(one, start(unreliable));
     }
 
     @Test
     void aSourceThatHangsBlocksNeitherStartNorJoinNorClose() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery one = nodes.start();
         CountDownLatch called = new CountDownLatch(1);
         CompletableFuture<String> end = new CompletableFuture<>();
         SeedSource hanging =
@@ -90,7 +90,7 @@ class PeerSearchTest {
                 };
         SeedSource known = Seeds.parse(one.self().address().toString());
 
-        GossipDiscovery two = start("127.0.0.2", hanging, known);
+        GossipDiscovery two = start(hanging, known);
 
         awaitAllKnown(one, two);
         Await.until("it hangs", () -> called.getCount() == 0);
@@ -102,14 +102,14 @@ class PeerSearchTest {
 
     @Test
     void aNameLeadsToTheCluster() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery one = nodes.start();
         String seed = "localhost:" + one.self().address().port();
-        GossipDiscovery two = nodes.start("127.0.0.2", config -> config.seeds(seed));
+        GossipDiscovery two = nodes.startWith(config -> config.seeds(seed));
         awaitAllKnown(one, two);
     }
 
-    private GossipDiscovery start(String ip, SeedSource... seeds) {
-        NodeConfig config = NodeConfig.local().cluster("test").bind(ip, 0);
+    private GossipDiscovery start(SeedSource... seeds) {
+        NodeConfig config = NodeConfig.local().cluster("test").bind("127.0.0.1", 0);
         return nodes.add(NodeAccess.start(config, seeds));
     }
 }

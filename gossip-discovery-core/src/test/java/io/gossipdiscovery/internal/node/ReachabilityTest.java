@@ -13,15 +13,11 @@ class ReachabilityTest {
 
     @Test
     void aWrongAdvertisedAddressIsNoticed() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery one = nodes.start();
         GossipDiscovery two =
-                nodes.start(
-                        "127.0.0.2",
+                nodes.startWith(
                         config ->
-                                config.bind(
-                                                it ->
-                                                        it.withAddress("127.0.0.2")
-                                                                .withAdvertisedAddress("127.0.0.3"))
+                                config.bind(it -> it.withAdvertisedAddress("127.0.0.3"))
                                         .seeds(one.self().address().toString()));
 
         Await.until("it is unreached", two.diagnostics()::isUnreached, two.diagnostics()::counters);
@@ -32,8 +28,8 @@ class ReachabilityTest {
 
     @Test
     void aNodeThatIsProbedIsReachable() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
-        GossipDiscovery two = nodes.at("127.0.0.2", one);
+        GossipDiscovery one = nodes.start();
+        GossipDiscovery two = nodes.start(one);
 
         Await.until("both are probed", () -> isProbed(one) && isProbed(two));
 

@@ -31,7 +31,7 @@ class RestartAfterFailureTest {
     private static final byte[] NOTHING = {};
 
     @RegisterExtension final Nodes nodes = new Nodes();
-    private final GossipDiscovery peer = nodes.at("127.0.0.1");
+    private final GossipDiscovery peer = nodes.start();
     private final AtomicInteger refusedBinds = new AtomicInteger();
     private volatile boolean mayBind = true;
     private final GossipDiscovery node = start();

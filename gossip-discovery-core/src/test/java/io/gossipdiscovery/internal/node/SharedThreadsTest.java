@@ -95,7 +95,7 @@ class SharedThreadsTest {
 
     @Test
     void aBlockedLogStopsNeitherWatchersNorQuestionsNorClosing() {
-        GossipDiscovery node = nodes.at("127.0.0.1");
+        GossipDiscovery node = nodes.start();
         node.messaging().answer("echo", question -> question);
         node.messaging()
                 .answer(
@@ -114,7 +114,7 @@ class SharedThreadsTest {
         // A node with another key causes a warning on the event loop.
         String seed = node.self().address().toString();
         String key = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
-        nodes.start("127.0.0.2", config -> config.seeds(seed).key(key));
+        nodes.startWith(config -> config.seeds(seed).key(key));
         Await.until("the log is blocked", isBlocked::isDone);
 
         assertThatANewWatcherSeesAChange(node);
@@ -126,7 +126,7 @@ class SharedThreadsTest {
     @ParameterizedTest
     @EnumSource
     void aWatcherThatBlocksDelaysNoOtherWatcher(WatcherPart part) {
-        GossipDiscovery node = nodes.at("127.0.0.1");
+        GossipDiscovery node = nodes.start();
         part.add(node, this::block);
         node.register(instance("stock", "1"));
         Await.until("the watcher blocks", isBlocked::isDone);
@@ -139,7 +139,7 @@ class SharedThreadsTest {
     void aWatcherThatThrowsIsLoggedAndSilencesNoOtherWatcher(WatcherPart part) {
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         System.setErr(new PrintStream(log, true));
-        GossipDiscovery node = nodes.at("127.0.0.1");
+        GossipDiscovery node = nodes.start();
         part.add(
                 node,
                 () -> {
@@ -152,7 +152,7 @@ class SharedThreadsTest {
 
     @Test
     void aHandlerThatBlocksDelaysNoOtherHandler() {
-        Messaging messaging = nodes.at("127.0.0.1").messaging();
+        Messaging messaging = nodes.start().messaging();
         messaging.answer(
                 "slow",
                 question -> {
@@ -168,14 +168,14 @@ class SharedThreadsTest {
 
     @Test
     void aSeedSourceThatBlocksDelaysNoOtherSource() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery one = nodes.start();
         SeedSource blocking =
                 () -> {
                     block();
                     return List.of();
                 };
         SeedSource working = () -> List.of(one.self().address());
-        NodeConfig config = NodeConfig.local().cluster("test").bind("127.0.0.2", 0);
+        NodeConfig config = NodeConfig.local().cluster("test").bind("127.0.0.1", 0);
         Seeds seeds = new Seeds(List.of(blocking, working));
 
         awaitAllKnown(one, nodes.add(RunningNode.start(config, seeds, Network.SOCKETS)));
@@ -184,7 +184,7 @@ class SharedThreadsTest {
     /** The event loop compares the names of all subscribers, so a null would fail there. */
     @Test
     void aWrongSubscriptionIsRefusedOnTheThreadOfItsCaller() {
-        Messaging messaging = nodes.at("127.0.0.1").messaging();
+        Messaging messaging = nodes.start().messaging();
 
         assertThatIllegalArgumentException().isThrownBy(() -> messaging.subscribe(null, it -> {}));
         assertThatIllegalArgumentException().isThrownBy(() -> messaging.answer(" ", it -> it));

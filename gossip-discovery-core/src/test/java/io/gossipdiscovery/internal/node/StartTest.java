@@ -18,6 +18,7 @@ import io.gossipdiscovery.internal.shared.config.SecurityConfig;
 import io.gossipdiscovery.internal.shared.config.SecurityMode;
 import io.gossipdiscovery.internal.transport.Await;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,7 +84,7 @@ class StartTest {
 
     @Test
     void theFirstFreePortOfARangeIsUsed() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery one = nodes.start();
         int first = one.self().address().port();
         BindConfig range = NodeConfig.lan().bind().withPorts(first, Math.min(first + 50, 65535));
         GossipDiscovery two = nodes.add(RunningNode.start(config(range)));
@@ -104,15 +105,17 @@ class StartTest {
                 NodeConfig.lan().bind().withAddress("0.0.0.0").withAdvertisedAddress("127.0.0.1");
         NodeConfig config = config(all).withoutEncryption();
         GossipDiscovery one = nodes.add(RunningNode.start(config));
-        GossipDiscovery two = nodes.at("127.0.0.2", one);
+        GossipDiscovery two = nodes.start(one);
         Nodes.awaitAllKnown(one, two);
     }
 
     @Test
+    @Tag("linux")
     void nodesCanUseIpv6() {
         assumeTrue(hasIPv6(), "this machine has no ::1");
-        GossipDiscovery one = nodes.at("::1");
-        GossipDiscovery two = nodes.at("::1", one);
+        GossipDiscovery one = nodes.startWith(config -> config.bind("::1", 0));
+        String seed = one.self().address().toString();
+        GossipDiscovery two = nodes.startWith(config -> config.bind("::1", 0).seeds(seed));
         two.register(Nodes.instance("cart", "1"));
         Nodes.awaitAllKnown(one, two);
         Nodes.awaitListed(one, "cart", "1");
@@ -120,12 +123,12 @@ class StartTest {
 
     @Test
     void eachStartHasAHigherGeneration() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery one = nodes.start();
         one.close();
         Await.until(
                 "the clock has advanced",
                 () -> System.currentTimeMillis() > one.self().started().toEpochMilli());
-        GossipDiscovery two = nodes.at("127.0.0.1");
+        GossipDiscovery two = nodes.start();
         assertThat(two.self().generation()).isGreaterThan(one.self().generation());
     }
 

@@ -10,6 +10,7 @@ import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.Frame;
+import io.gossipdiscovery.internal.transport.NeedsSeveralAddresses;
 import io.gossipdiscovery.model.Address;
 
 import org.junit.jupiter.api.Tag;
@@ -50,12 +51,12 @@ class StrainedJvmTest {
         run(
                 FullPool.class,
                 "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2",
-                nodes.at("127.0.0.1"));
+                nodes.start());
     }
 
     @Test
     void aNodeWorksAgainAfterTheHeapWasFull() throws Exception {
-        GossipDiscovery peer = nodes.at("127.0.0.1");
+        GossipDiscovery peer = nodes.start();
         // Shows that the other node announces its instance, receives packets and learns of changes.
         peer.messaging()
                 .answer(
@@ -72,20 +73,22 @@ class StrainedJvmTest {
     }
 
     @Test
+    @NeedsSeveralAddresses
     void strangersCannotFillTheHeap() throws Exception {
-        run(Strangers.class, "-Xmx32m", nodes.at("127.0.0.1"));
+        run(Strangers.class, "-Xmx32m", nodes.start());
     }
 
     @Test
     void aClosedNodeLeavesNoThread() throws Exception {
-        run(Closing.class, "-Xmx32m", nodes.at("127.0.0.1"));
+        run(Closing.class, "-Xmx32m", nodes.start());
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @Tag("linux")
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "The test relies on the ulimit of Linux")
     void aStartWithoutFileDescriptorsSaysSo() throws Exception {
         List<String> limited = List.of("sh", "-c", "ulimit -n 256 && exec \"$@\"", "sh");
-        run(limited, FewFiles.class, "-Xmx32m", nodes.at("127.0.0.1"));
+        run(limited, FewFiles.class, "-Xmx32m", nodes.start());
     }
 
     private void run(Class<?> main, String option, GossipDiscovery seed) throws Exception {

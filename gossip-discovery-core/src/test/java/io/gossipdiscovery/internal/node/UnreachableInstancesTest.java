@@ -17,8 +17,8 @@ class UnreachableInstancesTest {
 
     @Test
     void aCallerReportsAnUnreachableInstanceToItsNode() {
-        GossipDiscovery stock = nodes.at("127.0.0.1");
-        GossipDiscovery cart = nodes.at("127.0.0.2", stock);
+        GossipDiscovery stock = nodes.start();
+        GossipDiscovery cart = nodes.start(stock);
         Instance wrong = Instance.of("stock", "1", "10.9.9.9", 1);
         stock.register(wrong);
         stock.register(instance("stock", "2"));

@@ -52,7 +52,7 @@ class VisibilityTest {
 
     @Test
     void aNodeWithoutPeersDoesNotWait() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery one = nodes.start();
         one.register(instance("cart", "1"));
         assertThat(one.awaitVisible(1, LONG).join()).isEqualTo(new Visibility(0, 0));
     }
@@ -86,7 +86,7 @@ class VisibilityTest {
 
     @Test
     void closeEndsAllWaits() {
-        GossipDiscovery gone = nodes.at("127.0.0.1");
+        GossipDiscovery gone = nodes.start();
         // With such slow probes, the closed node stays a member, so the wait cannot end by itself.
         ProbeConfig slow =
                 NodeConfig.lan()
@@ -98,8 +98,7 @@ class VisibilityTest {
                         .withHealthCeiling(1)
                         .withLifelines(0);
         GossipDiscovery node =
-                nodes.start(
-                        "127.0.0.2",
+                nodes.startWith(
                         config -> config.seeds(gone.self().address().toString()).probe(slow));
         awaitAllKnown(gone, node);
         gone.close();
@@ -113,7 +112,7 @@ class VisibilityTest {
 
     @Test
     void aFractionIsBetweenZeroAndOne() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery one = nodes.start();
         for (double wrong : new double[] {-0.1, 1.1, Double.NaN}) {
             assertThatThrownBy(() -> one.awaitVisible(wrong, LONG))
                     .isInstanceOf(IllegalArgumentException.class);
@@ -121,16 +120,16 @@ class VisibilityTest {
     }
 
     private GossipDiscovery[] three() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
-        GossipDiscovery two = nodes.at("127.0.0.2", one);
-        GossipDiscovery three = nodes.at("127.0.0.3", one);
+        GossipDiscovery one = nodes.start();
+        GossipDiscovery two = nodes.start(one);
+        GossipDiscovery three = nodes.start(one);
         awaitAllKnown(one, two, three);
         return new GossipDiscovery[] {one, two, three};
     }
 
     @Test
     void anInstanceThatIsNotUpDoesNotBecomeCallableAtShutdown() {
-        GossipDiscovery one = nodes.at("127.0.0.1");
+        GossipDiscovery one = nodes.start();
         for (InstanceStatus status :
                 List.of(
                         InstanceStatus.UP,

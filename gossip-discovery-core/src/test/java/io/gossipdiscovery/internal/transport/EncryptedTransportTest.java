@@ -38,7 +38,7 @@ class EncryptedTransportTest {
 
     @Test
     void aNodeWithoutTheKeyCausesAWarningButAReaderDoesNot() throws IOException {
-        RecordingEnd end = new RecordingEnd(eventLoop, "127.0.0.1", 0, TcpLimits.DEFAULT);
+        RecordingEnd end = new RecordingEnd(eventLoop, TcpLimits.DEFAULT);
         InetAddress ip = end.address.inet();
         KeyRing keys = KeyRing.parse(List.of(EncryptionKey.generate()), "default");
         Transport encrypted =

@@ -39,6 +39,7 @@ class HostileConnectionsTest {
     }
 
     @Test
+    @NeedsSeveralAddresses
     void aLargePacketArrivesWhileStrangersHoldAllBytes() throws IOException {
         RecordingEnd node = end(PATIENT);
         for (int i = 0; i < 100; i++) {
@@ -46,7 +47,7 @@ class HostileConnectionsTest {
         }
         Await.until("the limit is reached", () -> node.rejections.contains(DropReason.CAPACITY));
 
-        connect(node, "127.0.0.2").getOutputStream().write(LARGE);
+        connect(node).getOutputStream().write(LARGE);
 
         Await.until("it arrives", () -> node.arrivals.size() == 1);
     }
@@ -54,16 +55,16 @@ class HostileConnectionsTest {
     @Test
     void slowSendersDoNotDisplaceANewerConnection() throws IOException {
         RecordingEnd node =
-                end(new TcpLimits(Duration.ofHours(1), Duration.ofHours(1), 3, 3, 3, 3));
-        List<Socket> strangers = List.of(connect(node, "127.0.0.3"), connect(node, "127.0.0.3"));
-        Socket member = connect(node, "127.0.0.2");
+                end(new TcpLimits(Duration.ofHours(1), Duration.ofHours(1), 3, 64, 3, 3));
+        List<Socket> strangers = List.of(connect(node), connect(node));
+        Socket member = connect(node);
         member.getOutputStream().write(LARGE, 0, 10);
         awaitReading(node);
         for (Socket stranger : strangers) {
             stranger.getOutputStream().write('G');
         }
         awaitReading(node);
-        connect(node, "127.0.0.3");
+        connect(node);
         Await.until("one is closed", () -> node.rejections.contains(DropReason.CAPACITY));
 
         member.getOutputStream().write(LARGE, 10, LARGE.length - 10);
@@ -74,7 +75,7 @@ class HostileConnectionsTest {
     @Test
     void aSlowSenderDoesNotExtendItsTime() throws IOException {
         RecordingEnd node = end(TcpLimits.DEFAULT.withFrameTimeout(Duration.ofMillis(300)));
-        Socket stranger = connect(node, "127.0.0.3");
+        Socket stranger = connect(node);
         stranger.getOutputStream().write(LARGE, 0, 10);
         Await.until("it is closed", () -> !canWrite(stranger));
         assertThat(node.rejections).containsExactly(DropReason.TRUNCATED);
@@ -84,16 +85,16 @@ class HostileConnectionsTest {
     @Test
     void unreadAnswersKeepNobodyOut() throws IOException {
         RecordingEnd node =
-                end(new TcpLimits(Duration.ofHours(1), Duration.ofHours(1), 2, 2, 2, 2));
+                end(new TcpLimits(Duration.ofHours(1), Duration.ofHours(1), 2, 64, 2, 2));
         node.viewPackets = 60; // more than the socket buffers hold
         byte[] query = Frame.QUERY.wrap(ByteBuffer.allocate(WireFormat.MAX_TCP_BYTES)).array();
-        Socket first = connect(node, "127.0.0.3");
+        Socket first = connect(node);
         first.getOutputStream().write(query);
         Await.until("the first is answered", () -> node.count("tcp.received") == 1);
-        connect(node, "127.0.0.3").getOutputStream().write(query);
+        connect(node).getOutputStream().write(query);
         Await.until("the second is answered", () -> node.count("tcp.received") == 2);
 
-        connect(node, "127.0.0.2").getOutputStream().write(LARGE);
+        connect(node).getOutputStream().write(LARGE);
 
         Await.until("it arrives", () -> node.arrivals.size() == 1);
         assertThat(first.getInputStream().readAllBytes().length)
@@ -146,7 +147,11 @@ class HostileConnectionsTest {
     private RecordingEnd end(TcpLimits limits) throws IOException {
         EventLoopThread eventLoop = EventLoopThread.open(new Counters());
         opened.add(eventLoop);
-        return new RecordingEnd(eventLoop, "127.0.0.1", 0, limits);
+        return new RecordingEnd(eventLoop, limits);
+    }
+
+    private Socket connect(RecordingEnd node) throws IOException {
+        return connect(node, "127.0.0.1");
     }
 
     private Socket connect(RecordingEnd node, String from) throws IOException {

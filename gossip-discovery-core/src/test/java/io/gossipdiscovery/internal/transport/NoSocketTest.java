@@ -27,7 +27,7 @@ class NoSocketTest {
     void open() throws IOException {
         EventLoopThread poor = new EventLoopThread(new NoSockets(), new Counters());
         Duration patience = Duration.ofSeconds(20);
-        end = new RecordingEnd(poor, "127.0.0.1", 0, new TcpLimits(patience, patience, 8, 8, 1, 8));
+        end = new RecordingEnd(poor, new TcpLimits(patience, patience, 8, 8, 1, 8));
     }
 
     @AfterEach

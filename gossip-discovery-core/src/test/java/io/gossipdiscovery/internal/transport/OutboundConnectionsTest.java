@@ -6,12 +6,12 @@ import io.gossipdiscovery.internal.metrics.Counters;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -37,8 +37,8 @@ class OutboundConnectionsTest {
 
     @Test
     void aRefusedConnectionIsReported() throws IOException {
-        RecordingEnd one = end("127.0.0.1");
-        RecordingEnd gone = end("127.0.0.2");
+        RecordingEnd one = end();
+        RecordingEnd gone = end();
         gone.eventLoop.close();
         one.send(TransportKind.TCP, gone.address, PACKET);
         Await.until("reported", () -> one.refused.equals(List.of(gone.address)));
@@ -47,10 +47,13 @@ class OutboundConnectionsTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @Tag("linux")
+    @EnabledOnOs(
+            value = OS.LINUX,
+            disabledReason = "Other systems may refuse when a backlog is full")
     void aConnectionThatTimesOutIsNotReportedAsRefused() throws IOException {
         TcpLimits limits = new TcpLimits(Duration.ofMinutes(1), Duration.ofMillis(100), 8, 8, 8, 8);
-        RecordingEnd one = new RecordingEnd(opened(), "127.0.0.1", 0, limits);
+        RecordingEnd one = new RecordingEnd(opened(), limits);
         // The kernel ignores connections that exceed the backlog.
         try (ServerSocket full = new ServerSocket(0, 1, one.address.inet())) {
             for (int i = 0; i < 8; i++) {
@@ -65,8 +68,8 @@ class OutboundConnectionsTest {
 
     @Test
     void theEndOfAProcessBreaksItsLifelines() throws IOException {
-        RecordingEnd one = end("127.0.0.1");
-        RecordingEnd two = end("127.0.0.2");
+        RecordingEnd one = end();
+        RecordingEnd two = end();
         one.openLifeline(two.address, PACKET);
         Await.until("its packet arrives", () -> two.arrivals.size() == 1);
         assertThat(two.arrivals.get(0).packet()).isEqualTo(ByteBuffer.wrap(PACKET));
@@ -79,8 +82,8 @@ class OutboundConnectionsTest {
 
     @Test
     void aLifelineThatCannotBeOpenedIsBroken() throws IOException {
-        RecordingEnd one = end("127.0.0.1");
-        RecordingEnd gone = end("127.0.0.2");
+        RecordingEnd one = end();
+        RecordingEnd gone = end();
         gone.eventLoop.close();
         one.openLifeline(gone.address, PACKET);
         Await.until("reported", () -> one.broken.equals(List.of(gone.address)));
@@ -89,8 +92,8 @@ class OutboundConnectionsTest {
 
     @Test
     void aLifelineThatThisNodeClosesIsNotBroken() throws IOException {
-        RecordingEnd one = end("127.0.0.1");
-        RecordingEnd two = end("127.0.0.2", 1);
+        RecordingEnd one = end();
+        RecordingEnd two = end(1);
         one.openLifeline(two.address, PACKET);
         Await.until("its packet arrives", () -> two.arrivals.size() == 1);
         one.closeLifeline(two.address);
@@ -105,8 +108,8 @@ class OutboundConnectionsTest {
 
     @Test
     void atTheLimitTheOldestLifelineIsClosed() throws IOException {
-        RecordingEnd host = end("127.0.0.1", 2);
-        RecordingEnd member = end("127.0.0.2");
+        RecordingEnd host = end(2);
+        RecordingEnd member = end();
         Socket oldest = lifeline(host);
         Await.until("its packet arrives", () -> host.arrivals.size() == 1);
         member.openLifeline(host.address, PACKET);
@@ -120,7 +123,7 @@ class OutboundConnectionsTest {
     @Test
     void lifelinesDoNotCountAsOtherConnections() throws IOException {
         TcpLimits tight = limits(8, 1);
-        RecordingEnd host = new RecordingEnd(opened(), "127.0.0.1", 0, tight);
+        RecordingEnd host = new RecordingEnd(opened(), tight);
         for (int i = 1; i <= 4; i++) {
             int heard = i;
             lifeline(host);
@@ -131,7 +134,7 @@ class OutboundConnectionsTest {
 
     @Test
     void aLifelineThatSendsMoreIsClosed() throws IOException {
-        RecordingEnd host = end("127.0.0.1");
+        RecordingEnd host = end();
         Socket talker = lifeline(host);
         Await.until("its packet arrives", () -> host.arrivals.size() == 1);
         talker.getOutputStream().write(1);
@@ -152,7 +155,6 @@ class OutboundConnectionsTest {
     private Socket guest(RecordingEnd host) throws IOException {
         Socket guest = new Socket();
         guests.add(guest);
-        guest.bind(new InetSocketAddress(InetAddress.getByName("127.0.0.3"), 0));
         guest.connect(new InetSocketAddress(host.address.inet(), host.address.port()));
         guest.setSoTimeout(20_000);
         return guest;
@@ -168,12 +170,12 @@ class OutboundConnectionsTest {
         }
     }
 
-    private RecordingEnd end(String host) throws IOException {
-        return end(host, TcpLimits.DEFAULT.lifelines());
+    private RecordingEnd end() throws IOException {
+        return end(TcpLimits.DEFAULT.lifelines());
     }
 
-    private RecordingEnd end(String host, int lifelines) throws IOException {
-        return new RecordingEnd(opened(), host, 0, limits(lifelines, TcpLimits.DEFAULT.inbound()));
+    private RecordingEnd end(int lifelines) throws IOException {
+        return new RecordingEnd(opened(), limits(lifelines, TcpLimits.DEFAULT.inbound()));
     }
 
     private static TcpLimits limits(int lifelines, int inbound) {

@@ -32,11 +32,13 @@ final class RecordingEnd implements TransportListener {
     /** Whether handling the next packet throws an error. */
     final AtomicBoolean failsOnce = new AtomicBoolean();
 
-    RecordingEnd(EventLoopThread eventLoop, String host, int port, TcpLimits limits)
-            throws IOException {
+    RecordingEnd(EventLoopThread eventLoop, TcpLimits limits) throws IOException {
+        this(eventLoop, InetAddress.getByName("127.0.0.1"), limits);
+    }
+
+    RecordingEnd(EventLoopThread eventLoop, InetAddress ip, TcpLimits limits) throws IOException {
         this.eventLoop = eventLoop;
-        InetAddress ip = InetAddress.getByName(host);
-        transport = SocketTransport.bind(eventLoop, ip, port, limits);
+        transport = SocketTransport.bind(eventLoop, ip, 0, limits);
         address = Address.of(ip, transport.port());
         eventLoop.loop().execute(() -> transport.open(this));
     }

@@ -7,7 +7,6 @@ import io.gossipdiscovery.internal.metrics.Counters;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
-import io.gossipdiscovery.model.Address;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -43,8 +42,8 @@ class TransportTest {
 
     @Test
     void aUdpPacketArrivesWithItsSender() throws IOException {
-        RecordingEnd one = end("127.0.0.1");
-        RecordingEnd two = end("127.0.0.2");
+        RecordingEnd one = end();
+        RecordingEnd two = end();
         byte[] packet = random(1400);
         one.send(TransportKind.UDP, two.address, packet);
         Await.until("it arrives", () -> !two.arrivals.isEmpty());
@@ -57,15 +56,25 @@ class TransportTest {
     }
 
     @Test
-    void aTcpPacketOfMaximumSizeArrivesWithItsSender() throws IOException {
-        RecordingEnd one = end("127.0.0.2");
-        RecordingEnd two = end("127.0.0.1");
+    @NeedsSeveralAddresses
+    void aTcpPacketComesFromTheAddressOfItsSender() throws IOException {
+        RecordingEnd one =
+                new RecordingEnd(opened(), InetAddress.getByName("127.0.0.2"), TcpLimits.DEFAULT);
+        RecordingEnd two = end();
+        one.send(TransportKind.TCP, two.address, new byte[] {1});
+        Await.until("it arrives", () -> !two.arrivals.isEmpty());
+        assertThat(two.arrivals.get(0).from().host()).isEqualTo("127.0.0.2");
+    }
+
+    @Test
+    void aTcpPacketOfMaximumSizeArrives() throws IOException {
+        RecordingEnd one = end();
+        RecordingEnd two = end();
         byte[] packet = random(WireFormat.MAX_TCP_BYTES);
         one.send(TransportKind.TCP, two.address, packet);
         Await.until("it arrives", () -> !two.arrivals.isEmpty());
         RecordingEnd.Arrival arrival = two.arrivals.get(0);
         assertThat(arrival.packet()).isEqualTo(ByteBuffer.wrap(packet));
-        assertThat(arrival.from().host()).isEqualTo("127.0.0.2");
         Await.until("it counts as sent", () -> one.count("tcp.sent") == 1);
         assertThat(two.count("tcp.bytes.received")).isEqualTo(8 + packet.length);
         assertThat(two.rejections).isEmpty();
@@ -73,7 +82,7 @@ class TransportTest {
 
     @Test
     void packetsThatAreTooLargeAreNotSent() throws IOException {
-        RecordingEnd one = end("127.0.0.1");
+        RecordingEnd one = end();
         one.send(TransportKind.UDP, one.address, new byte[UdpSocket.MAX_BYTES + 1]);
         one.send(TransportKind.TCP, one.address, new byte[Frame.MAX_BYTES + 1]);
         Await.until("dropped", () -> one.count("udp.dropped") == 1);
@@ -82,8 +91,8 @@ class TransportTest {
 
     @Test
     void aRefusedConnectionMakesRoomForAnother() throws IOException {
-        RecordingEnd one = end("127.0.0.1", new Limit().outbound(1));
-        RecordingEnd gone = end("127.0.0.2");
+        RecordingEnd one = end(new Limit().outbound(1));
+        RecordingEnd gone = end();
         gone.eventLoop.close();
         one.send(TransportKind.TCP, gone.address, new byte[10]);
         Await.until("the first fails", () -> one.count("tcp.failed") == 1);
@@ -94,8 +103,8 @@ class TransportTest {
 
     @Test
     void thereIsALimitForOutboundConnections() throws IOException {
-        RecordingEnd one = end("127.0.0.1", new Limit().outbound(2));
-        RecordingEnd two = end("127.0.0.2");
+        RecordingEnd one = end(new Limit().outbound(2));
+        RecordingEnd two = end();
         one.eventLoop
                 .loop()
                 .execute(
@@ -111,17 +120,13 @@ class TransportTest {
     }
 
     @Test
+    @NeedsSeveralAddresses
     void atALimitTheOldestConnectionIsClosed() throws IOException {
         RecordingEnd one =
-                end(
-                        "127.0.0.1",
-                        new Limit()
-                                .inbound(3)
-                                .inboundPerHost(2)
-                                .frameTimeout(Duration.ofMinutes(1)));
+                end(new Limit().inbound(3).inboundPerHost(2).frameTimeout(Duration.ofMinutes(1)));
         Socket first = guest(one, "127.0.0.2");
         Socket second = guest(one, "127.0.0.2");
-        RecordingEnd other = end("127.0.0.5");
+        RecordingEnd other = end();
         other.send(TransportKind.TCP, one.address, new byte[] {7});
         Await.until("both earlier connections are accepted", () -> one.arrivals.size() == 1);
         one.awaitNextIteration();
@@ -139,11 +144,12 @@ class TransportTest {
     }
 
     @Test
+    @NeedsSeveralAddresses
     void silentConnectionsDoNotKeepOthersOut() throws IOException {
-        RecordingEnd one = end("127.0.0.1");
-        RecordingEnd two = end("127.0.0.2");
+        RecordingEnd one = end();
+        RecordingEnd two = end();
         for (int i = 0; i < 300; i++) {
-            guest(one, "127.0.0." + (2 + i % 5));
+            guest(one, "127.0.0." + (1 + i % 5));
         }
         for (int i = 0; i < 50; i++) {
             two.send(TransportKind.TCP, one.address, new byte[] {7});
@@ -154,11 +160,11 @@ class TransportTest {
     @Test
     void aClientThatDoesNotReadItsAnswerIsDisconnected() throws IOException {
         Limit limit = new Limit().inboundPerHost(1).frameTimeout(Duration.ofSeconds(1));
-        RecordingEnd one = end("127.0.0.1", limit);
+        RecordingEnd one = end(limit);
         one.viewPackets = 100; // more than the socket buffers hold
         int length = WireFormat.MAX_TCP_BYTES;
         ByteBuffer request = Frame.QUERY.wrap(ByteBuffer.allocate(length));
-        Socket guest = guest(one, "127.0.0.2");
+        Socket guest = guest(one);
         guest.getOutputStream().write(request.array());
         Await.until("the request arrives", () -> one.count("tcp.received") == 1);
         Await.until("it is closed", () -> !canWrite(guest));
@@ -175,10 +181,10 @@ class TransportTest {
 
     @Test
     void anAnswerLargerThanTheSocketBuffersArrivesWhole() throws IOException {
-        RecordingEnd one = end("127.0.0.1", new Limit().frameTimeout(Duration.ofMinutes(1)));
+        RecordingEnd one = end(new Limit().frameTimeout(Duration.ofMinutes(1)));
         one.viewPackets = 100;
         ByteBuffer packet = ByteBuffer.wrap(random(WireFormat.MAX_TCP_BYTES));
-        Socket guest = guest(one, "127.0.0.2");
+        Socket guest = guest(one);
         guest.getOutputStream().write(Frame.QUERY.wrap(packet).array());
         byte[] part = Frame.PACKET.wrap(packet).array();
         for (int i = 0; i < 100; i++) {
@@ -189,7 +195,7 @@ class TransportTest {
 
     @Test
     void anErrorLosesOnlyOnePacket() throws IOException {
-        RecordingEnd one = end("127.0.0.1");
+        RecordingEnd one = end();
         for (TransportKind kind : TransportKind.values()) {
             one.arrivals.clear();
             one.failsOnce.set(true);
@@ -215,11 +221,13 @@ class TransportTest {
                     }
                 };
         eventLoops.add(new EventLoopThread(recording, new Counters()));
-        RecordingEnd one = new RecordingEnd(eventLoops.get(0), "127.0.0.1", 0, TcpLimits.DEFAULT);
+        RecordingEnd one = new RecordingEnd(eventLoops.get(0), TcpLimits.DEFAULT);
         one.send(TransportKind.TCP, one.address, new byte[] {1});
-        one.send(TransportKind.TCP, Address.of("127.0.0.9", one.address.port()), new byte[] {1});
+        RecordingEnd gone = end();
+        gone.eventLoop.close();
+        one.send(TransportKind.TCP, gone.address, new byte[] {1});
         one.openLifeline(one.address, new byte[] {1});
-        guest(one, "127.0.0.2").close();
+        guest(one).close();
         Await.until(
                 "all were used",
                 () ->
@@ -234,9 +242,9 @@ class TransportTest {
 
     @Test
     void bytesAfterThePacketAreIgnored() throws IOException {
-        RecordingEnd one = end("127.0.0.1");
+        RecordingEnd one = end();
         byte[] frame = {'G', 'D', 'S', '1', 0, 0, 0, 2, 10, 11};
-        Socket guest = guest(one, "127.0.0.2");
+        Socket guest = guest(one);
         guest.getOutputStream().write(ByteBuffer.allocate(20).put(frame).put(frame).array());
         Await.until("it arrives", () -> one.arrivals.size() == 1);
         Await.until("it is closed", () -> isClosed(guest));
@@ -246,9 +254,9 @@ class TransportTest {
 
     @Test
     void aPacketMayArriveInSmallPieces() throws IOException {
-        RecordingEnd one = end("127.0.0.1");
+        RecordingEnd one = end();
         byte[] frame = {'G', 'D', 'S', '1', 0, 0, 0, 2, 10, 11};
-        Socket guest = guest(one, "127.0.0.2");
+        Socket guest = guest(one);
         guest.setTcpNoDelay(true);
         for (byte piece : frame) {
             guest.getOutputStream().write(piece);
@@ -271,7 +279,7 @@ class TransportTest {
 
     @Test
     void closeReleasesPortAndThread() throws IOException {
-        RecordingEnd one = end("127.0.0.1");
+        RecordingEnd one = end();
         one.eventLoop.rename("gossip-to-be-closed");
         one.eventLoop.close();
         InetAddress ip = one.address.inet();
@@ -284,18 +292,22 @@ class TransportTest {
                                 .noneMatch(t -> t.getName().equals("gossip-to-be-closed")));
     }
 
-    private RecordingEnd end(String host) throws IOException {
-        return end(host, new Limit());
+    private RecordingEnd end() throws IOException {
+        return end(new Limit());
     }
 
-    private RecordingEnd end(String host, Limit limit) throws IOException {
-        return new RecordingEnd(opened(), host, 0, limit.limits);
+    private RecordingEnd end(Limit limit) throws IOException {
+        return new RecordingEnd(opened(), limit.limits);
     }
 
     private EventLoopThread opened() {
         EventLoopThread eventLoop = EventLoopThread.open(new Counters());
         eventLoops.add(eventLoop);
         return eventLoop;
+    }
+
+    private Socket guest(RecordingEnd end) throws IOException {
+        return guest(end, "127.0.0.1");
     }
 
     private Socket guest(RecordingEnd end, String from) throws IOException {

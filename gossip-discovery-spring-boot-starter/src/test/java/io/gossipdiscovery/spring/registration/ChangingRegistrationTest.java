@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.NeedsSeveralAddresses;
 import io.gossipdiscovery.spring.internal.registration.BlockingRunnerWarning;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -137,6 +138,7 @@ class ChangingRegistrationTest {
     }
 
     @Test
+    @NeedsSeveralAddresses
     void theAddressesOfTheServersAreRegistered() {
         ConfigurableApplicationContext shop =
                 applications.start(
@@ -156,6 +158,7 @@ class ChangingRegistrationTest {
 
     /** As after a restore from a checkpoint on another machine. */
     @Test
+    @NeedsSeveralAddresses
     void aContextThatStartsAgainAnnouncesItsNewAddressAndAnotherId() {
         ConfigurableApplicationContext shop = applications.start("shop");
         Instance before = announced(shop);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.gossipdiscovery.config.StartFailedException;
+import io.gossipdiscovery.spring.NeedsSeveralAddresses;
 import io.gossipdiscovery.spring.Settings;
 
 import org.awaitility.Awaitility;
@@ -29,6 +30,7 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /** There are more applications on one machine than default ports. */
 @ExtendWith(OutputCaptureExtension.class)
+@NeedsSeveralAddresses
 class DefaultPortsTest {
     /** A random loopback address, on which all ports are free. */
     private final String own = ownAddress();

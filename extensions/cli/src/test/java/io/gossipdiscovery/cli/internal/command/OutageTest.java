@@ -42,7 +42,7 @@ class OutageTest {
     static void start() {
         cluster.start("gateway", "");
         GossipDiscovery visits = cluster.start("visits", "");
-        GossipDiscovery vets = cluster.startAt(0, "vets");
+        GossipDiscovery vets = cluster.start("vets", "");
         reused = vets.self().address();
         left = visits.self().address();
         cluster.kill(vets);

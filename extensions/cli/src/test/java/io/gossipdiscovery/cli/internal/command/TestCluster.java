@@ -72,12 +72,12 @@ public final class TestCluster implements AutoCloseable {
 
     /** Starts a node with one instance, and waits until all nodes know each other. */
     GossipDiscovery start(String service, String version) {
-        return start(service, version, Network.SOCKETS, "127.0.0.1", 0);
+        return start(service, version, Network.SOCKETS, 0);
     }
 
-    /** Starts a node at an address that no other test uses. With port 0, it takes a free one. */
+    /** Starts a node on the port that an earlier node has used. */
     GossipDiscovery startAt(int port, String service) {
-        return start(service, "", Network.SOCKETS, "127.0.0.77", port);
+        return start(service, "", Network.SOCKETS, port);
     }
 
     /** Ends a node as a crash does, and waits until all others have declared it dead. */
@@ -137,13 +137,11 @@ public final class TestCluster implements AutoCloseable {
                                                     ? null
                                                     : method.invoke(transport, arguments));
                 },
-                "127.0.0.1",
                 0);
     }
 
-    private GossipDiscovery start(
-            String service, String version, Network network, String host, int port) {
-        NodeConfig config = NodeConfig.local().cluster("test").bind(host, port);
+    private GossipDiscovery start(String service, String version, Network network, int port) {
+        NodeConfig config = NodeConfig.local().cluster("test").bind("127.0.0.1", port);
         if (!key.isEmpty()) {
             config = config.key(key);
         }
