@@ -50,7 +50,10 @@ record HostSeed(String host, int port) implements SeedSource {
                     .map(ip -> Address.of(ip, port))
                     .toList();
         } catch (UnknownHostException e) {
-            throw new UncheckedIOException("unknown host " + e.getMessage(), e);
+            // The JDK reports "host: reason", but on Windows "reason (host)".
+            String detail =
+                    String.valueOf(e.getMessage()).replaceFirst("^([^:]+) \\((.+)\\)$", "$2: $1");
+            throw new UncheckedIOException("unknown host " + detail, e);
         }
     }
 
