@@ -155,6 +155,10 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
                         return super.parseArgs(withoutFilesAfterOptions(arguments));
                     }
                 };
+        if (System.console() == null) {
+            // In Git Bash on Windows, picocli would also send colors to pipes and files.
+            program.setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
+        }
         return program.registerConverter(
                         Address.class, it -> Address.parse(DefaultPort.withPort(it)))
                 .setCaseInsensitiveEnumValuesAllowed(true)
@@ -273,7 +277,7 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
     /** Prints an answer. On a terminal, problems are red. */
     void print(Answer answer) {
         String text = format(answer);
-        if (!isJson && CommandLine.Help.Ansi.AUTO.enabled()) {
+        if (!isJson && spec.commandLine().getColorScheme().ansi().enabled()) {
             text = PROBLEMS.matcher(text).replaceAll("\u001b[31m$1\u001b[0m");
         }
         PrintWriter out = spec.commandLine().getOut();
