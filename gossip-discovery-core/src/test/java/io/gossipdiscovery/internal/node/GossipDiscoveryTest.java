@@ -28,6 +28,7 @@ import java.net.DatagramSocket;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -174,7 +175,13 @@ class GossipDiscoveryTest {
     void aClosedNodeStillReturnsTheLastCatalog() {
         GossipDiscovery one = nodes.start();
         GossipDiscovery two = nodes.start(one);
-        assertThat(NodeAccess.inspect(one).cpuTime()).isPositive();
+        // Windows counts CPU time in steps of 16 ms, so the node needs some work.
+        Await.until(
+                "it has used CPU time",
+                () -> {
+                    one.register(instance("busy", "1").withVersion(UUID.randomUUID().toString()));
+                    return NodeAccess.inspect(one).cpuTime().toNanos() > 0;
+                });
         two.register(instance("cart", "2"));
         awaitListed(one, "cart", "2");
         one.close();

@@ -78,7 +78,7 @@ class DeterminismTest {
                                 System.getProperty("java.class.path"),
                                 DeterminismTest.class.getName(),
                                 "3")
-                        .redirectErrorStream(true)
+                        .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();

@@ -73,16 +73,18 @@ class NodeCommandsIT {
         return new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
     }
 
-    private void start(String options, String... program) throws IOException {
+    private void start(String options, String... lastArguments) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-jar", "target/gossip.jar"));
         command.addAll(List.of(cluster.withSeed((options + " --bind-port 0").split(" "))));
-        command.addAll(List.of(program));
+        command.addAll(List.of(lastArguments));
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectError(folder.resolve("log").toFile());
         builder.environment()
                 .putAll(Map.of(Gossip.KEY_VARIABLE, KEY, "COPY", KEY, "OTHER", "kept"));
+        // The JVM would print these options to the log.
+        builder.environment().remove("JAVA_TOOL_OPTIONS");
         gossip = builder.start();
         output = gossip.inputReader();
     }
@@ -131,8 +133,9 @@ class NodeCommandsIT {
         start(
                 "agent --service db=5432 --no-probe db --min-instances DB=2 --site eu --site-listen "
                         + port
-                        + " --link us --export db --link-key-file "
-                        + key);
+                        + " --link us --export db",
+                "--link-key-file",
+                key.toString());
         Map<String, String> link =
                 Map.of(
                         "site",
