@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -262,7 +263,22 @@ public final class Instance {
         return new Instance(service, id, host, port, secure, status, version, metadata, remote);
     }
 
-    /** Returns a copy with this metadata in place of the current one. */
+    /**
+     * Returns a copy with one metadata entry added or replaced. All other entries, such as the
+     * zone, are kept.
+     *
+     * @throws IllegalArgumentException if the metadata would be invalid or too large
+     */
+    public Instance withMetadata(String key, String value) {
+        Map<String, String> next = new TreeMap<>(metadata);
+        next.put(key, value);
+        return withMetadata(next);
+    }
+
+    /**
+     * Returns a copy with this metadata in place of all current entries, including the zone. To
+     * keep them, use {@link #withMetadata(String, String)}.
+     */
     public Instance withMetadata(Map<String, String> metadata) {
         return new Instance(
                 service, id, host, port, secure, status, version, checkMetadata(metadata), remote);

@@ -80,4 +80,17 @@ class InstanceTest {
                 .isThrownBy(() -> Instance.of("cart", "1", "10.0.0.9/admin?x=", 80))
                 .withMessageStartingWith("the host of cart is '10.0.0.9/admin?x='");
     }
+
+    @Test
+    void settingOneMetadataEntryKeepsTheOthers() {
+        Instance before = instance.withMetadata(Map.of("zone", "a", "track", "stable"));
+
+        Instance after = before.withMetadata("track", "canary").withMetadata("team", "sales");
+
+        assertThat(after.metadata())
+                .isEqualTo(Map.of("zone", "a", "track", "canary", "team", "sales"));
+        assertThat(before.metadata()).isEqualTo(Map.of("zone", "a", "track", "stable"));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> before.withMetadata("large", "x".repeat(100_000)));
+    }
 }

@@ -46,12 +46,7 @@ final class SharedInstanceId implements RegistrationCustomizer {
 
     @Override
     public Instance customize(Instance instance) {
-        if (id == null) {
-            return instance;
-        }
-        Map<String, String> metadata = new HashMap<>(instance.metadata());
-        metadata.put(RegistryMerger.ID_KEY, id);
-        return instance.withMetadata(metadata);
+        return id == null ? instance : instance.withMetadata(RegistryMerger.ID_KEY, id);
     }
 
     /** Returns the id of an instance, or null if it has none. */
