@@ -103,8 +103,9 @@ public interface GossipDiscovery extends AutoCloseable {
     <T> Subscription watch(Supplier<T> snapshot, Consumer<? super T> watcher, Executor executor);
 
     /**
-     * Announces an instance, or replaces the one with the same service and id. Rapid changes may be
-     * batched, but a change to {@code DRAINING} is announced immediately.
+     * Announces an instance, or replaces the one with the same service and id. This node's {@link
+     * #catalog} shows the change when the method returns. Rapid changes may be batched for other
+     * nodes, but a change to {@code DRAINING} is announced immediately.
      *
      * @throws IllegalArgumentException if this node would exceed its limit of 256 instances or 64
      *     KB of instance data, if the instance runs in another site, or if it has a loopback,

@@ -2,14 +2,17 @@ package io.gossipdiscovery.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.events.GossipEvents;
 import io.gossipdiscovery.spring.events.QuestionHandler;
+import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -76,6 +79,31 @@ class SpringHabitsTest {
                                 .answers()
                                 .values())
                 .containsExactly(8);
+    }
+
+    @Test
+    void anApplicationFindsAndCallsWhatItHasJustRegistered() {
+        ConfigurableApplicationContext shop = applications.start("shop");
+        GossipServiceRegistry registry = shop.getBean(GossipServiceRegistry.class);
+        DiscoveryClient client = shop.getBean(DiscoveryClient.class);
+        int port = Applications.port(shop);
+
+        for (int i = 0; i < 20; i++) {
+            var reports =
+                    new GossipRegistration(Instance.of("reports", "r" + i, "127.0.0.1", port));
+            registry.register(reports);
+            assertThat(client.getInstances("reports")).hasSize(1);
+            assertThat(Applications.call(shop, "reports")).isEqualTo(port);
+
+            reports.getMetadata().put("track", "canary");
+            assertThat(client.getInstances("reports").get(0).getMetadata()).containsKey("track");
+
+            registry.setStatus(reports, "OUT_OF_SERVICE");
+            assertThat(client.getInstances("reports")).isEmpty();
+
+            registry.deregister(reports);
+            assertThat(client.getServices()).containsExactly("shop");
+        }
     }
 
     record Price(int euros) {}

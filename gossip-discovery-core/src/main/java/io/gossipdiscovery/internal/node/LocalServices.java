@@ -163,6 +163,7 @@ public final class LocalServices {
         checkLimits(List.copyOf(next.values()), links);
         byKey = next;
         publish();
+        view.setRegistered(instances());
         return true;
     }
 

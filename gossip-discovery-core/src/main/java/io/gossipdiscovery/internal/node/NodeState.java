@@ -8,12 +8,14 @@ import io.gossipdiscovery.internal.shared.TcpProbe;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -27,7 +29,8 @@ import java.util.function.Supplier;
 
 /**
  * The members, catalog and health that the application sees. The event loop updates this state,
- * except that other threads apply the results of port checks. Any thread may read it.
+ * except that other threads apply this node's registrations and the results of port checks. Any
+ * thread may read it.
  */
 public final class NodeState implements SwimListener {
     private final ScheduledExecutorService background;
@@ -38,9 +41,10 @@ public final class NodeState implements SwimListener {
     private volatile List<Member> members = List.of();
     private volatile MemberCatalog catalog = MemberCatalog.EMPTY;
 
-    /** Builds the catalog. This field and {@link #isTicking} are guarded by this object's lock. */
+    /** Builds the catalog. This field and the next two are guarded by this object's lock. */
     private final CatalogKeeper keeper = new CatalogKeeper();
 
+    private List<Instance> registered = List.of();
     private boolean isTicking;
     private final Network network;
     private final Executor checks;
@@ -142,11 +146,30 @@ public final class NodeState implements SwimListener {
         isChanged = false;
         self = swim.self();
         List<Member> latest = swim.members();
-        keeper.update(latest, System.nanoTime());
-        advance();
+        updateCatalog(latest);
         members = latest;
         peers = swim.peers();
         changed();
+    }
+
+    /**
+     * Shows this node's own instances in its catalog at once. The member list follows when the rate
+     * limit allows the protocol to announce them.
+     */
+    synchronized void setRegistered(List<Instance> instances) {
+        registered = instances;
+        updateCatalog(members);
+        changed();
+    }
+
+    private void updateCatalog(List<Member> announced) {
+        List<Member> latest = new ArrayList<>(announced);
+        if (!latest.isEmpty()) {
+            Member own = latest.get(0);
+            latest.set(0, own.withMetadata(own.metadata().orElseThrow().next(registered)));
+        }
+        keeper.update(latest, System.nanoTime());
+        advance();
     }
 
     /**

@@ -103,7 +103,7 @@ class GossipDiscoveryTest {
             node.register(instance("cart", "" + i));
         }
         gate.open.countDown();
-        Await.until("all are listed", () -> node.catalog().all("cart").size() == 50);
+        Await.until("all are sent", () -> node.members().get(0).instances().size() == 50);
         assertThat(version(node) - before).isEqualTo(2);
     }
 

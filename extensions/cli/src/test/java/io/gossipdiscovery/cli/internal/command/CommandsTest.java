@@ -71,12 +71,12 @@ class CommandsTest {
             GossipDiscovery node = other.start("orders", "");
             Instance up = node.registered().get(0);
             node.register(up.withId("old").withStatus(InstanceStatus.DRAINING));
-            TestCluster.await(() -> node.catalog().all("orders").size() == 2);
+            TestCluster.await(() -> node.members().get(0).instances().size() == 2);
             assertThat(other.run("services").out())
                     .containsPattern("old .* no: it is about to stop");
 
             node.deregister(up);
-            TestCluster.await(() -> node.catalog().all("orders").size() == 1);
+            TestCluster.await(() -> node.members().get(0).instances().size() == 1);
             assertThat(other.run("services").out())
                     .containsPattern("old .* yes: there is no better one");
         }

@@ -83,7 +83,7 @@ class SitesCommandTest {
         assertResult(cluster.run("services", "orders--eu"), 0, "orders-1");
 
         orders.register(own.withMetadata(Map.of(Site.MIN_INSTANCES, "3")));
-        TestCluster.await(() -> orders.route("orders").failover().isPresent());
+        TestCluster.await(() -> link.route("orders").failover().isPresent());
         String spill = "orders: 1 of 3 here, 67 % of calls go to us";
         assertResult(cluster.run("services", "orders"), 0, spill, "orders-3--us");
         assertResult(cluster.run("sites"), 0, spill);
