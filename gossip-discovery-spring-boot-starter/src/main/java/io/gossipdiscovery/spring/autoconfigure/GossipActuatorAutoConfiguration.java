@@ -100,7 +100,11 @@ public final class GossipActuatorAutoConfiguration {
                 ObjectProvider<HealthEndpointGroups> groups,
                 GossipDiscoveryProperties properties) {
             return new HealthGroupCheck(
-                    registration, endpoint, groups, properties.registration().healthGroup());
+                    registration,
+                    endpoint,
+                    groups,
+                    properties.registration().healthGroup(),
+                    properties.registration().healthCheckInterval());
         }
 
         /**

@@ -125,6 +125,7 @@ class AdminServerTest {
                         "stock",
                         ShopApplication.class,
                         "management.endpoint.health.probes.enabled=true",
+                        "gossip.discovery.registration.health-check-interval=1s",
                         "gossip.discovery.registration.health-group=liveness");
         awaitStatus("stock", "UP");
 

@@ -72,6 +72,7 @@ final class LeftoverSettingsLog implements SmartInitializingSingleton {
                             port registration.port
                             scheme registration.scheme
                             instance-zone zone
+                            health-check-interval registration.health-check-interval
                             health-check-path registration.health-group
                             health-check-url registration.health-group
                             query-passing registration.health-group

@@ -15,6 +15,7 @@ import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroup;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.boot.health.contributor.Status;
 
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
@@ -57,10 +58,12 @@ public final class HealthGroupCheck extends StatusCheck {
             GossipAutoServiceRegistration registration,
             ObjectProvider<HealthEndpoint> endpoint,
             ObjectProvider<HealthEndpointGroups> groups,
-            @Nullable String name) {
+            @Nullable String name,
+            Duration interval) {
         super(
                 registration,
-                "health group '" + Objects.requireNonNullElse(name, DEFAULT_GROUP) + "'");
+                "health group '" + Objects.requireNonNullElse(name, DEFAULT_GROUP) + "'",
+                interval);
         this.endpoint = endpoint;
         this.groups = groups;
         this.name = Objects.requireNonNullElse(name, DEFAULT_GROUP);

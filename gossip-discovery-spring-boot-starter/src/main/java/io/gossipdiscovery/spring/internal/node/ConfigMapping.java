@@ -200,6 +200,12 @@ public final class ConfigMapping {
     }
 
     private static void requireUsable(RegistrationProperties registration) {
+        if (registration.healthCheckInterval().toSeconds() < 1) {
+            throw new InvalidGossipPropertyException(
+                    PREFIX + ".registration.health-check-interval",
+                    "is less than one second",
+                    "Write a duration with its unit, such as 10s.");
+        }
         Integer port = registration.port();
         if (port != null && (port < 1 || port > 65535)) {
             throw new InvalidGossipPropertyException(

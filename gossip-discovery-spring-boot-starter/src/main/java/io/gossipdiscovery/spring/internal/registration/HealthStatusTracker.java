@@ -3,7 +3,9 @@ package io.gossipdiscovery.spring.internal.registration;
 import io.gossipdiscovery.model.InstanceStatus;
 
 /**
- * Derives the status of an instance from a health check that runs once a second.
+ * Derives the status of an instance from a health check that runs periodically. A check that fails
+ * is repeated after a second, so that the instance gets calls as soon as it is healthy. Otherwise,
+ * a platform whose own probe has passed could stop the old instances too early.
  *
  * <p>When the check starts to fail, the instance is {@code DRAINING} for a grace period. Callers
  * then prefer other instances, but can still use this one as a last resort. A short outage of a
@@ -22,22 +24,27 @@ final class HealthStatusTracker {
 
     /**
      * The grace period for an instance whose health check fails, in seconds since its last
-     * successful check. During this period, the instance is DRAINING and is called only as a last
-     * resort. Afterwards, it gets no calls.
+     * successful result expired. During this period, the instance is DRAINING and is called only as
+     * a last resort. Afterwards, it gets no calls.
      */
     static final int GRACE_SECONDS = 10;
 
     /**
      * The grace period for an instance whose health checks hang instead of failing, in seconds
-     * since its last successful check. It allows for five consecutive timeouts. Afterwards, the
-     * instance is reported as DOWN.
+     * since its last successful result expired. It allows for five consecutive timeouts.
+     * Afterwards, the instance is reported as DOWN.
      */
     static final int HANGING_GRACE_SECONDS = 5 * TIMEOUT_SECONDS;
 
+    private final long intervalSeconds;
     private long seconds = GRACE_SECONDS;
     private long nextCheckAt;
-    private long passedAt;
+    private long healthyUntil;
     private InstanceStatus latest = InstanceStatus.STARTING;
+
+    HealthStatusTracker(long intervalSeconds) {
+        this.intervalSeconds = intervalSeconds;
+    }
 
     /** Advances the clock by one second. */
     void tick() {
@@ -69,18 +76,19 @@ final class HealthStatusTracker {
         nextCheckAt = seconds;
         latest = result;
         if (latest == InstanceStatus.UP) {
-            passedAt = seconds;
+            nextCheckAt = seconds + intervalSeconds;
+            healthyUntil = nextCheckAt - 1;
         }
     }
 
     InstanceStatus status() {
-        if (seconds - passedAt < GRACE_SECONDS) {
+        if (seconds - healthyUntil < GRACE_SECONDS) {
             return latest == InstanceStatus.UP ? InstanceStatus.UP : InstanceStatus.DRAINING;
         }
         if (latest != InstanceStatus.UP) {
             return latest;
         }
-        return seconds - passedAt < HANGING_GRACE_SECONDS
+        return seconds - healthyUntil < HANGING_GRACE_SECONDS
                 ? InstanceStatus.DRAINING
                 : InstanceStatus.DOWN;
     }

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.context.SmartLifecycle;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -16,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Runs a check once a second, and changes this application's status so that callers avoid it while
+ * Runs a check periodically, and changes this application's status so that callers avoid it while
  * the check fails. {@link HealthStatusTracker} defines the grace periods.
  */
 public abstract class StatusCheck implements SmartLifecycle {
@@ -29,16 +30,20 @@ public abstract class StatusCheck implements SmartLifecycle {
     private final AtomicBoolean hasThrown = new AtomicBoolean();
     private final GossipAutoServiceRegistration registration;
     private final String subject;
+    private final Duration interval;
     private volatile @Nullable Run run;
 
     /**
      * Creates a check that has not started yet.
      *
      * @param subject names what is checked in the log, such as "health group 'readiness'"
+     * @param interval the time between a check that passes and the next one, at least a second
      */
-    protected StatusCheck(GossipAutoServiceRegistration registration, String subject) {
+    protected StatusCheck(
+            GossipAutoServiceRegistration registration, String subject, Duration interval) {
         this.registration = registration;
         this.subject = subject;
+        this.interval = interval;
     }
 
     /**
@@ -90,7 +95,7 @@ public abstract class StatusCheck implements SmartLifecycle {
                 DaemonThreads.withoutQueue("gossip-status-check", MAX_HANGING);
         private final ScheduledExecutorService timer = DaemonThreads.named("gossip-status-timer");
         private final CountDownLatch firstResult = new CountDownLatch(1);
-        private final HealthStatusTracker results = new HealthStatusTracker();
+        private final HealthStatusTracker results = new HealthStatusTracker(interval.toSeconds());
         private InstanceStatus published = InstanceStatus.STARTING;
 
         void begin() {

@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -39,7 +40,7 @@ public final class StatusFileCheck extends StatusCheck {
 
     /** Creates a check that does nothing if the file is null or blank. */
     public StatusFileCheck(GossipAutoServiceRegistration registration, @Nullable String file) {
-        super(registration, "status file " + file);
+        super(registration, "status file " + file, Duration.ofSeconds(1));
         this.file = file;
     }
 

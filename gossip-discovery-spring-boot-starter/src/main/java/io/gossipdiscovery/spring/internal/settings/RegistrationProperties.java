@@ -3,6 +3,8 @@ package io.gossipdiscovery.spring.internal.settings;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
+import java.time.Duration;
+
 /**
  * How this application registers itself.
  *
@@ -16,6 +18,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param healthGroup Name of an actuator health group. While the group is unhealthy, other
  *     applications do not call this instance. Default is 'readiness' if that group exists. Empty
  *     for none.
+ * @param healthCheckInterval Time between two checks of the health group, in whole seconds. A check
+ *     that fails is repeated after one second.
  * @param initialStatus Status with which this application starts. With 'out-of-service', it gets no
  *     calls until an operator sets its status to UP. Default is 'up', unless
  *     eureka.instance.initial-status is OUT_OF_SERVICE.
@@ -28,6 +32,7 @@ public record RegistrationProperties(
         @Nullable Scheme scheme,
         @Nullable Integer port,
         @Nullable String healthGroup,
+        @DefaultValue("5s") Duration healthCheckInterval,
         @Nullable InitialStatus initialStatus,
         @Nullable String statusFile) {
 

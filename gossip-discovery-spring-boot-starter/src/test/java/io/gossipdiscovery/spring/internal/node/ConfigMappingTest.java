@@ -210,6 +210,7 @@ class ConfigMappingTest {
                 "bind.address=10.0.0.7|bind.address is 10.0.0.7|security.mode to 'none'",
                 "bind.address=0.0.0.0|bind.address is 0.0.0.0|security.mode to 'none'",
                 "bind.address=ff02::1|bind.address is ff02:|an IP address of this machine",
+                "registration.health-check-interval=10|registration.health-check-interval is less than|such as 10s",
                 "bind.port=70000|bind.port is invalid|within these bounds",
                 "advertise.address=10.0.0.7|advertise.address is 10.0.0.7|security.mode",
                 "advertise.address=example.org|advertise.address is 'example.org'|IPv4 or IPv6",

@@ -11,10 +11,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.model.InstanceStatus;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HealthStatusTrackerTest {
 
-    private final HealthStatusTracker results = new HealthStatusTracker();
+    private HealthStatusTracker results = new HealthStatusTracker(1);
 
     @Test
     void anInstanceThatHasNeverPassedGetsNoGracePeriod() {
@@ -58,6 +60,25 @@ class HealthStatusTrackerTest {
             results.add(UP, startedAt);
             assertThat(results.status()).isEqualTo(UP);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 5, 10, 11, 60, 3600})
+    void theIntervalChangesNeitherTheGracePeriodNorTheTimeToRecover(int interval) {
+        results = new HealthStatusTracker(interval);
+        check(UP, 0);
+
+        for (int second = 1; second < interval; second++) {
+            pass(1);
+            assertThat(results.startCheck()).isFalse();
+            assertThat(results.status()).isEqualTo(UP);
+        }
+        for (int second = 1; second < HealthStatusTracker.GRACE_SECONDS; second++) {
+            pass(1);
+            assertThat(results.startCheck()).isTrue();
+            assertThat(check(DOWN, 0)).isEqualTo(DRAINING);
+        }
+        assertThat(check(DOWN, 1)).isEqualTo(DOWN);
     }
 
     private InstanceStatus check(InstanceStatus result, int seconds) {
