@@ -15,13 +15,13 @@ import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.node.NodeSettings;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
-import io.gossipdiscovery.spring.internal.registration.BlockingRunnerWarning;
 import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.internal.registration.OwnInstance;
 import io.gossipdiscovery.spring.internal.registration.SettingsRefresh;
 import io.gossipdiscovery.spring.internal.registration.ShutdownDrain;
 import io.gossipdiscovery.spring.internal.registration.StatusFileCheck;
+import io.gossipdiscovery.spring.internal.registration.UnlistedWarning;
 import io.gossipdiscovery.spring.internal.settings.BridgePorts;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.settings.OldRegistryOptOutCheck;
@@ -213,8 +213,8 @@ public final class GossipDiscoveryAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     @ConditionalOnGossipRegistration
-    BlockingRunnerWarning gossipRunnerWarning(ApplicationContext context) {
-        return new BlockingRunnerWarning(context, BlockingRunnerWarning.LIMIT);
+    UnlistedWarning gossipUnlistedWarning(GossipAutoServiceRegistration registration) {
+        return new UnlistedWarning(registration, UnlistedWarning.LIMIT);
     }
 
     @Bean

@@ -2,21 +2,17 @@ package io.gossipdiscovery.spring.registration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.NeedsSeveralAddresses;
-import io.gossipdiscovery.spring.internal.registration.BlockingRunnerWarning;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.ApplicationArguments;
-import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
@@ -24,20 +20,15 @@ import org.springframework.cloud.context.environment.EnvironmentManager;
 import org.springframework.cloud.context.restart.RestartEndpoint;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 
-import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.Callable;
 
 /** What an application announces follows its code, its settings and its servers. */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
 class ChangingRegistrationTest {
-    private static volatile Callable<Boolean> hasWarned;
 
     private final Applications applications = new Applications();
 
@@ -174,16 +165,6 @@ class ChangingRegistrationTest {
         assertThat(announced(shop).id()).isNotEqualTo(before.id());
     }
 
-    @Test
-    void aRunnerThatDoesNotReturnIsNamed(CapturedOutput output) {
-        hasWarned = () -> output.getAll().contains("gets no calls yet");
-
-        applications.start(
-                "shop", new Class<?>[] {Applications.WebApplication.class, Endless.class});
-
-        assertThat(output).containsPattern("because (a runner|.*Endless.run) is still running");
-    }
-
     private static void change(ApplicationContext context, String name, String value) {
         context.getBean(EnvironmentManager.class).setProperty(name, value);
     }
@@ -192,18 +173,5 @@ class ChangingRegistrationTest {
         var registered = context.getBean(GossipNode.class).discovery().registered();
         assertThat(registered).hasSize(1);
         return registered.get(0);
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    static class Endless implements ApplicationRunner {
-        @Bean
-        static BlockingRunnerWarning earlyWarning(ApplicationContext context) {
-            return new BlockingRunnerWarning(context, Duration.ofMillis(300));
-        }
-
-        @Override
-        public void run(ApplicationArguments arguments) {
-            await().atMost(Duration.ofSeconds(30)).until(hasWarned);
-        }
     }
 }

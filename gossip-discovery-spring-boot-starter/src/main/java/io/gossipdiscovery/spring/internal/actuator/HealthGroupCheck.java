@@ -103,6 +103,16 @@ public final class HealthGroupCheck extends StatusCheck {
         return statuses.isEmpty() ? Optional.empty() : Optional.of(asProbed(statuses));
     }
 
+    @Override
+    protected Optional<String> explain(InstanceStatus result) {
+        String cause = result == InstanceStatus.STARTING ? "takes more than 5 s" : "does not pass";
+        String text =
+                "its health group '%s' %s. Check the group's indicators, or set %s to another group.";
+        return result == InstanceStatus.UP
+                ? Optional.empty()
+                : Optional.of(text.formatted(name, cause, PROPERTY));
+    }
+
     /**
      * Converts health statuses to an instance status. It uses the health group's own aggregation
      * and HTTP mapping, so that custom statuses have the same effect as on a readiness probe.

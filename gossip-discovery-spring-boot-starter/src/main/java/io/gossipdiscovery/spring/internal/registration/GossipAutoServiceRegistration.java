@@ -222,6 +222,22 @@ public final class GossipAutoServiceRegistration
     }
 
     /**
+     * Returns what keeps the registered instances from being UP, for the log.
+     *
+     * @param startup the reason to give if the application has not finished starting
+     */
+    synchronized List<String> reasonsForNoCalls(String startup) {
+        List<String> reasons = new ArrayList<>();
+        if (readiness == InstanceStatus.STARTING) {
+            reasons.add(startup);
+        } else if (readiness != InstanceStatus.UP) {
+            reasons.add("it has published ReadinessState.REFUSING_TRAFFIC.");
+        }
+        checkResults.forEach((check, result) -> check.explain(result).ifPresent(reasons::add));
+        return running && !registrations.isEmpty() ? reasons : List.of();
+    }
+
+    /**
      * Registers the application again with the current settings. If they are invalid, it logs a
      * warning and keeps the previous registration.
      */

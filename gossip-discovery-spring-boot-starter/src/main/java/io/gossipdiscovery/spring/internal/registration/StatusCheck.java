@@ -60,6 +60,13 @@ public abstract class StatusCheck implements SmartLifecycle {
     protected abstract Optional<InstanceStatus> check();
 
     /**
+     * Explains why a result withholds calls. Returns empty if it does not, or does so on purpose.
+     */
+    protected Optional<String> explain(InstanceStatus result) {
+        return Optional.empty();
+    }
+
+    /**
      * Starts the periodic check, and waits for its first result so that the status is known before
      * the application becomes ready.
      */
