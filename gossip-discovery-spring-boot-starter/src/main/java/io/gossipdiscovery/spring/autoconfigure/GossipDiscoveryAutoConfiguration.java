@@ -152,7 +152,6 @@ public final class GossipDiscoveryAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-    @ConditionalOnGossipRegistration
     OwnInstance gossipOwnInstance(
             ApplicationContext context,
             NodeLifecycle node,
@@ -160,15 +159,29 @@ public final class GossipDiscoveryAutoConfiguration {
         return new OwnInstance(context, node, () -> customizers.orderedStream().toList());
     }
 
+    /**
+     * Describes this application even if it does not register itself, so that code which injects
+     * the bean still starts. As with other registries, only Spring Cloud's own switches remove it.
+     */
     @Bean
     @Fallback
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-    @ConditionalOnGossipRegistration
+    @ConditionalOnProperty(
+            name = {
+                "spring.cloud.service-registry.enabled",
+                "spring.cloud.service-registry.auto-registration.enabled"
+            },
+            havingValue = "true",
+            matchIfMissing = true)
     GossipRegistration gossipRegistration(
             GossipDiscoveryProperties properties,
             OwnInstance own,
             NodeLifecycle node,
-            Environment environment) {
+            ApplicationContext context) {
+        if (context.getBeanNamesForType(GossipAutoServiceRegistration.class).length == 0) {
+            return own.createUnregistered(properties);
+        }
+        Environment environment = context.getEnvironment();
         OldRegistryOptOutCheck.REGISTRATION.check(environment, node.config().bind());
         OldRegistryOptOutCheck.HOLD.check(environment, node.config().bind());
         return own.createRegistration(properties);

@@ -133,7 +133,7 @@ class ConditionsTest {
                                         .hasSingleBean(GossipDiscoveryClient.class)
                                         .hasSingleBean(GossipServiceRegistry.class)
                                         .hasBean("gossipDiscoveryReady")
-                                        .doesNotHaveBean(GossipRegistration.class)
+                                        .hasSingleBean(GossipRegistration.class)
                                         .doesNotHaveBean(GossipAutoServiceRegistration.class));
     }
 
@@ -266,6 +266,25 @@ class ConditionsTest {
                                             context.getBean(DiscoveryClient.class);
                             assertThat(composite.getDiscoveryClients().get(0))
                                     .isSameAs(context.getBean(GossipDiscoveryClient.class));
+                        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shop, shop", "'', application", "My Shop, application"})
+    void switchingRegistrationOffKeepsABeanThatCanBeRegisteredByHand(String name, String service) {
+        web.withPropertyValues(
+                        "gossip.discovery.registration.enabled=false",
+                        "spring.application.name=" + name)
+                .run(
+                        context -> {
+                            GossipRegistration registration =
+                                    context.getBean(GossipRegistration.class);
+                            DiscoveryClient client = context.getBean(DiscoveryClient.class);
+                            assertThat(client.getServices()).isEmpty();
+
+                            context.getBean(GossipServiceRegistry.class).register(registration);
+
+                            assertThat(client.getInstances(service)).hasSize(1);
                         });
     }
 

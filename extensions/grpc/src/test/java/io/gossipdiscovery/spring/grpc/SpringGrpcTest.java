@@ -170,7 +170,7 @@ class SpringGrpcTest {
         ConfigurableApplicationContext caller = start(cluster, "call-early=true");
 
         assertThat(caller.getBean("earlyAnswer")).isEqualTo("a");
-        assertThat(caller.getBeansOfType(GossipRegistration.class)).isEmpty();
+        assertThat(caller.getBean(GossipNode.class).discovery().registered()).isEmpty();
     }
 
     private GossipDiscovery newCluster() {

@@ -44,15 +44,15 @@ final class ApplicationInstance {
      *
      * @param node the address at which other nodes reach this one
      * @param suffix makes the id unique, unless {@code instance-id} is set
-     * @throws InvalidGossipPropertyException if the service name or the host is not valid in a URL
+     * @throws InvalidGossipPropertyException if the host is not valid in a URL
      */
     static Instance create(
+            String service,
             GossipDiscoveryProperties properties,
             Environment environment,
             Address node,
             WebServer server,
             String suffix) {
-        String service = serviceName(properties, environment);
         String id =
                 StringUtils.hasText(properties.instanceId())
                         ? properties.instanceId()
@@ -128,8 +128,17 @@ final class ApplicationInstance {
                         + " letter or a digit, and a letter must follow the last '.'.");
     }
 
-    private static String serviceName(
+    /** Returns the service name if it is valid, and otherwise Spring Boot's default name. */
+    static String serviceNameOrDefault(
             GossipDiscoveryProperties properties, Environment environment) {
+        try {
+            return serviceName(properties, environment);
+        } catch (InvalidGossipPropertyException e) {
+            return "application";
+        }
+    }
+
+    static String serviceName(GossipDiscoveryProperties properties, Environment environment) {
         if (StringUtils.hasText(properties.serviceName())) {
             return requireHost(SERVICE_NAME, properties.serviceName());
         }

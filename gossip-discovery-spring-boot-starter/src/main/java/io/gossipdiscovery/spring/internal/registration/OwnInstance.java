@@ -6,6 +6,7 @@ import io.gossipdiscovery.internal.shared.config.BindConfig;
 import io.gossipdiscovery.internal.shared.node.ThisMachine;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
@@ -73,6 +74,17 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
             described = instance.metadata();
         }
         return new GossipRegistration(instance);
+    }
+
+    /**
+     * Creates the registration of an application that does not register itself, and therefore needs
+     * no valid name. It is UP, in case the application passes it to the registry.
+     */
+    public GossipRegistration createUnregistered(GossipDiscoveryProperties properties) {
+        String service =
+                ApplicationInstance.serviceNameOrDefault(properties, context.getEnvironment());
+        Instance instance = fromSettings(service, properties, WebServer.expected(context));
+        return new GossipRegistration(instance.withStatus(InstanceStatus.UP));
     }
 
     /** Remembers the child context in which Spring Boot runs the actuator's own server. */
@@ -170,8 +182,14 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     }
 
     private Instance fromSettings(GossipDiscoveryProperties properties, WebServer server) {
+        String service = ApplicationInstance.serviceName(properties, context.getEnvironment());
+        return fromSettings(service, properties, server);
+    }
+
+    private Instance fromSettings(
+            String service, GossipDiscoveryProperties properties, WebServer server) {
         return ApplicationInstance.create(
-                properties, context.getEnvironment(), nodeAddress(), server, suffix);
+                service, properties, context.getEnvironment(), nodeAddress(), server, suffix);
     }
 
     private Address nodeAddress() {

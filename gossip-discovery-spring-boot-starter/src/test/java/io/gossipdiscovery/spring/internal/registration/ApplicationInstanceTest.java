@@ -187,6 +187,7 @@ class ApplicationInstanceTest {
         String host =
                 bind.advertisedAddress().isEmpty() ? bind.address() : bind.advertisedAddress();
         return ApplicationInstance.create(
+                ApplicationInstance.serviceName(properties, environment),
                 properties,
                 environment,
                 Address.of(host, 1),

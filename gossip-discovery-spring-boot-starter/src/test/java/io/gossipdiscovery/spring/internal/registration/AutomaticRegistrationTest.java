@@ -196,7 +196,8 @@ class AutomaticRegistrationTest {
                         "spring.cloud.service-registry.auto-registration.enabled=false")) {
             ConfigurableApplicationContext context = start(off);
 
-            assertThat(context.getBeanProvider(Registration.class).getIfAvailable()).isNull();
+            assertThat(context.getBeansOfType(Registration.class))
+                    .hasSize(off.startsWith("gossip") ? 1 : 0);
             assertThat(context.getBeanProvider(AutoServiceRegistration.class).getIfAvailable())
                     .isNull();
             assertThat(context.getBean(ServiceRegistry.class))

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.encryption.EncryptionKey;
 import io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration;
+import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.junit.jupiter.api.Test;
@@ -122,24 +122,33 @@ class OldRegistryOptOutCheckTest {
                         context ->
                                 assertThat(context)
                                         .hasSingleBean(GossipNode.class)
-                                        .doesNotHaveBean(GossipRegistration.class));
+                                        .doesNotHaveBean(GossipAutoServiceRegistration.class));
         leftovers
                 .withPropertyValues(ENABLED + "=true", REGISTERS + "=true")
-                .run(context -> assertThat(context).hasSingleBean(GossipRegistration.class));
+                .run(
+                        context ->
+                                assertThat(context)
+                                        .hasSingleBean(GossipAutoServiceRegistration.class));
     }
 
     @Test
     void aSwitchThatIsOnMeansNothing() {
         inProduction
                 .withPropertyValues("eureka.client.enabled=true")
-                .run(context -> assertThat(context).hasSingleBean(GossipRegistration.class));
+                .run(
+                        context ->
+                                assertThat(context)
+                                        .hasSingleBean(GossipAutoServiceRegistration.class));
     }
 
     @Test
     void onLoopbackItOnlyWarns(CapturedOutput output) {
         onLoopback
                 .withPropertyValues("eureka.client.enabled=false")
-                .run(context -> assertThat(context).hasSingleBean(GossipRegistration.class));
+                .run(
+                        context ->
+                                assertThat(context)
+                                        .hasSingleBean(GossipAutoServiceRegistration.class));
 
         assertThat(output)
                 .containsOnlyOnce("eureka.client.enabled is false")
