@@ -54,7 +54,7 @@ import org.springframework.context.annotation.Configuration;
 @ConditionalOnGossipDiscoveryEnabled
 public final class GossipActuatorAutoConfiguration {
 
-    @Bean
+    @Bean("gossip.endpoint")
     @ConditionalOnMissingBean
     @ConditionalOnAvailableEndpoint
     GossipEndpoint gossipEndpoint(
@@ -65,14 +65,14 @@ public final class GossipActuatorAutoConfiguration {
         return new GossipEndpoint(node, registry.getIfAvailable(), routing, called);
     }
 
-    @Bean
+    @Bean("gossip.calledServices")
     @ConditionalOnMissingBean
     @ConditionalOnAvailableEndpoint(endpoint = GossipEndpoint.class)
     MissingServiceTracker gossipCalledServices() {
         return new MissingServiceTracker();
     }
 
-    @Bean
+    @Bean("gossip.infoContributor")
     @ConditionalOnMissingBean
     @ConditionalOnEnabledInfoContributor("gossip")
     GossipInfoContributor gossipInfoContributor(GossipNode node) {
@@ -83,7 +83,7 @@ public final class GossipActuatorAutoConfiguration {
     @ConditionalOnClass({HealthIndicator.class, ConditionalOnEnabledHealthIndicator.class})
     static class HealthConfiguration {
         @Bean
-        @ConditionalOnMissingBean
+        @ConditionalOnMissingBean(name = "gossipHealthIndicator")
         @ConditionalOnEnabledHealthIndicator("gossip")
         GossipHealthIndicator gossipHealthIndicator(
                 GossipNode node, StartupJoin join, GossipDiscoveryProperties properties) {
@@ -91,7 +91,7 @@ public final class GossipActuatorAutoConfiguration {
                     node, join, new Status(properties.health().isolatedStatus()));
         }
 
-        @Bean
+        @Bean("gossip.healthGroupCheck")
         @ConditionalOnMissingBean
         @ConditionalOnBean(GossipAutoServiceRegistration.class)
         HealthGroupCheck gossipHealthGroupCheck(
@@ -126,13 +126,13 @@ public final class GossipActuatorAutoConfiguration {
     @ConditionalOnClass(name = "org.springframework.cloud.context.restart.PauseHandler")
     @ConditionalOnBean(GossipAutoServiceRegistration.class)
     static class StatusConfiguration {
-        @Bean
+        @Bean("gossip.pauseHandler")
         @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
         GossipPauseHandler gossipPauseHandler(StatusOverride status) {
             return new GossipPauseHandler(status);
         }
 
-        @Bean
+        @Bean("gossip.resumeWebExtension")
         @ConditionalOnBean(value = ResumeEndpoint.class, search = SearchStrategy.CURRENT)
         @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
         ResumeEndpointExtension.Web gossipResumeWebExtension(
@@ -140,7 +140,7 @@ public final class GossipActuatorAutoConfiguration {
             return new ResumeEndpointExtension.Web(endpoint, status);
         }
 
-        @Bean
+        @Bean("gossip.resumeJmxExtension")
         @ConditionalOnBean(value = ResumeEndpoint.class, search = SearchStrategy.CURRENT)
         @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
         ResumeEndpointExtension.Jmx gossipResumeJmxExtension(

@@ -26,7 +26,7 @@ final class GossipConfigServerBootstrapConfiguration {
      * Creates the Config Server lookup. It also consults another registry if that provides a lookup
      * function or a discovery client.
      */
-    @Bean
+    @Bean("gossip.configServerLookup")
     @Primary
     ConfigServerLookup gossipConfigServerLookup(
             Environment environment,

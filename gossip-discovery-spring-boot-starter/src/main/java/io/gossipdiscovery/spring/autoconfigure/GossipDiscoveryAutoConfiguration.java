@@ -78,20 +78,20 @@ import java.util.List;
 @ConditionalOnGossipDiscoveryEnabled
 @EnableConfigurationProperties(GossipDiscoveryProperties.class)
 public final class GossipDiscoveryAutoConfiguration {
-    @Bean
-    @ConditionalOnMissingBean(name = "gossipTestIsolation")
+    @Bean("gossip.testIsolation")
+    @ConditionalOnMissingBean(name = "gossip.testIsolation")
     static BeanFactoryPostProcessor gossipTestIsolation(ConfigurableEnvironment environment) {
         return beans -> TestIsolation.isolateIfInTest(environment);
     }
 
-    @Bean
+    @Bean("gossip.nodeSettings")
     @ConditionalOnMissingBean
     NodeSettings gossipNodeSettings(
             Environment environment, ObjectProvider<InetUtilsProperties> inetUtils) {
         return new NodeSettings(environment, inetUtils.getIfAvailable(InetUtilsProperties::new));
     }
 
-    @Bean
+    @Bean("gossip.config")
     @ConditionalOnMissingBean
     NodeConfig gossipConfig(
             GossipDiscoveryProperties properties,
@@ -104,7 +104,7 @@ public final class GossipDiscoveryAutoConfiguration {
         return settings.first(properties);
     }
 
-    @Bean
+    @Bean("gossip.node")
     @ConditionalOnMissingBean
     NodeLifecycle gossipNode(
             NodeConfig config,
@@ -126,7 +126,7 @@ public final class GossipDiscoveryAutoConfiguration {
                 });
     }
 
-    @Bean
+    @Bean("gossip.startupJoin")
     @ConditionalOnMissingBean
     StartupJoin gossipStartupJoin(NodeLifecycle node, GossipDiscoveryProperties properties) {
         return new StartupJoin(node, properties.join(), ConfigMapping.readySeeds(properties));
@@ -143,14 +143,14 @@ public final class GossipDiscoveryAutoConfiguration {
         return new GossipServiceRegistry(node);
     }
 
-    @Bean
+    @Bean("gossip.drain")
     @ConditionalOnMissingBean
     ShutdownDrain gossipDrain(
             NodeLifecycle node, GossipDiscoveryProperties properties, Environment environment) {
         return new ShutdownDrain(node, properties.shutdown().drain(), environment, null);
     }
 
-    @Bean
+    @Bean("gossip.ownInstance")
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     OwnInstance gossipOwnInstance(
             ApplicationContext context,
@@ -200,7 +200,7 @@ public final class GossipDiscoveryAutoConfiguration {
         return new GossipAutoServiceRegistration(context, properties, registry, registration, own);
     }
 
-    @Bean
+    @Bean("gossip.statusFileCheck")
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     @ConditionalOnGossipRegistration
     StatusFileCheck gossipStatusFileCheck(
@@ -210,9 +210,9 @@ public final class GossipDiscoveryAutoConfiguration {
 
     /**
      * Drains the instances of a child context at shutdown. The context that owns the node uses the
-     * bean {@code gossipDrain} instead.
+     * bean {@code gossip.drain} instead.
      */
-    @Bean
+    @Bean("gossip.childDrain")
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     @ConditionalOnGossipRegistration
     ShutdownDrain gossipChildDrain(
@@ -223,14 +223,14 @@ public final class GossipDiscoveryAutoConfiguration {
         return new ShutdownDrain(node, properties.shutdown().drain(), environment, registration);
     }
 
-    @Bean
+    @Bean("gossip.unlistedWarning")
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     @ConditionalOnGossipRegistration
     UnlistedWarning gossipUnlistedWarning(GossipAutoServiceRegistration registration) {
         return new UnlistedWarning(registration, UnlistedWarning.LIMIT);
     }
 
-    @Bean
+    @Bean("gossip.missingModuleCheck")
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     MissingModuleCheck gossipMissingModuleCheck(ApplicationContext context) {
         return new MissingModuleCheck(
@@ -240,8 +240,8 @@ public final class GossipDiscoveryAutoConfiguration {
                         : List.of());
     }
 
-    @Bean
-    @ConditionalOnMissingBean(name = "gossipFeature")
+    @Bean("gossip.feature")
+    @ConditionalOnMissingBean(name = "gossip.feature")
     HasFeatures gossipFeature() {
         return HasFeatures.namedFeature("Gossip Discovery", GossipDiscoveryClient.class);
     }
@@ -260,7 +260,7 @@ public final class GossipDiscoveryAutoConfiguration {
                 node, properties.order(), filters.orderedStream().toList());
     }
 
-    @Bean
+    @Bean("gossip.routing")
     @ConditionalOnMissingBean
     ApplicationRouting gossipRouting(
             NodeLifecycle node,
@@ -276,13 +276,13 @@ public final class GossipDiscoveryAutoConfiguration {
                                         filters.orderedStream().toList())));
     }
 
-    @Bean
+    @Bean("gossip.monitoredInstances")
     @ConditionalOnMissingBean
     MonitoredInstances gossipMonitoredInstances(NodeLifecycle node) {
         return new NodeMonitoredInstances(node);
     }
 
-    @Bean
+    @Bean("gossip.discoveryEvents")
     @ConditionalOnMissingBean
     ChangePublisher gossipDiscoveryEvents(
             NodeLifecycle node, ApplicationEventPublisher publisher, ApplicationRouting routing) {
@@ -293,7 +293,7 @@ public final class GossipDiscoveryAutoConfiguration {
      * Without auto-registration, publishes the {@link InstanceRegisteredEvent} that Spring Cloud
      * waits for before it considers discovery initialized.
      */
-    @Bean
+    @Bean("gossip.discoveryReady")
     @ConditionalOnMissingBean(AutoServiceRegistration.class)
     SmartInitializingSingleton gossipDiscoveryReady(
             ApplicationEventPublisher publisher, GossipDiscoveryProperties properties) {
@@ -304,7 +304,7 @@ public final class GossipDiscoveryAutoConfiguration {
     @ConditionalOnClass(
             name = "org.springframework.cloud.context.environment.EnvironmentChangeEvent")
     static class RefreshConfiguration {
-        @Bean
+        @Bean("gossip.settingsRefresh")
         @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
         SettingsRefresh gossipSettingsRefresh(
                 ObjectProvider<GossipAutoServiceRegistration> registration) {

@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 @ConditionalOnGossipDiscoveryEnabled
 public final class GossipEventsAutoConfiguration {
 
-    @Bean
+    @Bean("gossip.events")
     @ConditionalOnMissingBean(GossipEvents.class)
     JsonEvents gossipEvents(
             GossipNode node,
@@ -42,9 +42,9 @@ public final class GossipEventsAutoConfiguration {
                 () -> handlers.orderedStream().iterator());
     }
 
-    @Bean
+    @Bean("gossip.eventSubscriptions")
     @ConditionalOnBean(JsonEvents.class)
-    @ConditionalOnMissingBean(name = "gossipEventSubscriptions")
+    @ConditionalOnMissingBean(name = "gossip.eventSubscriptions")
     NodeSubscriptions gossipEventSubscriptions(GossipNode node, JsonEvents events) {
         return new NodeSubscriptions(node, NodeSubscriptions.WITH_WEB_SERVER, events::subscribe);
     }

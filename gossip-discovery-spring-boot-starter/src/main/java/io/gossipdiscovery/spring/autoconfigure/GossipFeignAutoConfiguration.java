@@ -28,14 +28,14 @@ public final class GossipFeignAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(LoadBalancerFeignRequestTransformer.class)
     static class Header {
-        @Bean
+        @Bean("gossip.feignFailoverHeader")
         @ConditionalOnMissingBean
         FeignFailoverHeader gossipFeignFailoverHeader() {
             return new FeignFailoverHeader();
         }
     }
 
-    @Bean
+    @Bean("gossip.retryingFeignCapability")
     @ConditionalOnBean(ConnectRetry.class)
     @ConditionalOnMissingBean
     RetryingFeignCapability retryingFeignCapability(ConnectRetry connectRetry) {

@@ -17,8 +17,8 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration
 @ConditionalOnClass(SanitizingFunction.class)
 public final class GossipKeySanitizerAutoConfiguration {
-    @Bean
-    @ConditionalOnMissingBean(name = "gossipKeySanitizer")
+    @Bean("gossip.keySanitizer")
+    @ConditionalOnMissingBean(name = "gossip.keySanitizer")
     SanitizingFunction gossipKeySanitizer(Environment environment) {
         return new KeySanitizer(environment);
     }

@@ -40,7 +40,7 @@ public final class GossipLoadBalancerAutoConfiguration {
      * Lets HTTP clients retry a GET, HEAD or OPTIONS request on another instance if they cannot
      * connect.
      */
-    @Bean
+    @Bean("gossip.connectRetry")
     @ConditionalOnMissingBean
     @ConditionalOnProperty(
             name = "gossip.discovery.load-balancer.retry",
@@ -50,21 +50,21 @@ public final class GossipLoadBalancerAutoConfiguration {
         return new ConnectRetry();
     }
 
-    @Bean
+    @Bean("gossip.connectionCheck")
     @ConditionalOnMissingBean
     ConnectionCheck gossipConnectionCheck(
             ObjectProvider<SslBundles> bundles, ObjectProvider<CallSecurity> security) {
         return new ConnectionCheck(bundles.getIfUnique(), security.getIfAvailable());
     }
 
-    @Bean
+    @Bean("gossip.failoverHeader")
     @ConditionalOnClass(name = "org.springframework.web.client.RestClient")
     @ConditionalOnMissingBean
     FailoverHeader.ForRestClient gossipFailoverHeader() {
         return new FailoverHeader.ForRestClient();
     }
 
-    @Bean
+    @Bean("gossip.retryingLoadBalancerClient")
     @ConditionalOnClass(name = "org.springframework.web.client.RestClient")
     @ConditionalOnBean(ConnectRetry.class)
     @ConditionalOnMissingBean(LoadBalancerClient.class)

@@ -48,13 +48,13 @@ import java.util.Objects;
 @Configuration(proxyBeanMethods = false)
 public final class GossipLoadBalancerClientConfiguration {
 
-    @Bean
+    @Bean("gossip.loadBalancerPostProcessor")
     static LoadBalancerPostProcessor gossipLoadBalancerPostProcessor(
             Environment environment, ConfigurableListableBeanFactory beans) {
         return new LoadBalancerPostProcessor(serviceOf(environment), beans);
     }
 
-    @Bean
+    @Bean("gossip.serviceCaller")
     ServiceCaller gossipServiceCaller(
             Environment environment,
             ApplicationRouting routing,
@@ -70,7 +70,7 @@ public final class GossipLoadBalancerClientConfiguration {
         return caller;
     }
 
-    @Bean
+    @Bean("gossip.instanceLookup")
     InstanceLookup gossipInstanceLookup(
             GossipNode node,
             ApplicationRouting routing,
@@ -85,7 +85,7 @@ public final class GossipLoadBalancerClientConfiguration {
                 LoadBalancerDefaults.replacedCacheTime(parentOf(context).getEnvironment()));
     }
 
-    @Bean
+    @Bean("gossip.callableReactiveDiscoveryClient")
     @Primary
     @ConditionalOnBean(ReactiveDiscoveryClient.class)
     ReactiveDiscoveryClient callableReactiveDiscoveryClient(
@@ -93,14 +93,14 @@ public final class GossipLoadBalancerClientConfiguration {
         return lookup.wrap(parentOf(context).getBean(ReactiveDiscoveryClient.class));
     }
 
-    @Bean
+    @Bean("gossip.callableDiscoveryClient")
     @Primary
     @ConditionalOnBean(DiscoveryClient.class)
     DiscoveryClient callableDiscoveryClient(ApplicationContext context, InstanceLookup lookup) {
         return lookup.wrap(parentOf(context).getBean(DiscoveryClient.class));
     }
 
-    @Bean
+    @Bean("gossip.callReporter")
     CallReporter gossipCallReporter(
             GossipNode node,
             ServiceCaller caller,
@@ -115,7 +115,7 @@ public final class GossipLoadBalancerClientConfiguration {
                 loadBalancers);
     }
 
-    @Bean
+    @Bean("gossip.callRecorder")
     @ConditionalOnBean(MissingServiceTracker.class)
     CallRecorder callRecorder(
             Environment environment,
@@ -128,7 +128,7 @@ public final class GossipLoadBalancerClientConfiguration {
      * Provides a cache that stores nothing. Without any cache bean, Spring Cloud LoadBalancer logs
      * a warning for each service.
      */
-    @Bean
+    @Bean("gossip.noCache")
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     LoadBalancerCacheManager noCache() {
         return new NoCache();
@@ -138,7 +138,7 @@ public final class GossipLoadBalancerClientConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(MeterBinder.class)
     static class MeterConfiguration {
-        @Bean
+        @Bean("gossip.callableInstancesGauge")
         @ConditionalOnBean({GossipMeters.class, MeterRegistry.class, DiscoveryClient.class})
         Gauge callableInstancesGauge(
                 GossipMeters meters,

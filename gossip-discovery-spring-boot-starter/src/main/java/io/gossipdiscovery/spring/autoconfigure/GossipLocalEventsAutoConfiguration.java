@@ -20,7 +20,7 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnMissingBean({GossipNode.class, GossipEvents.class})
 public final class GossipLocalEventsAutoConfiguration {
 
-    @Bean
+    @Bean("gossip.events")
     @ConditionalOnMissingBean
     GossipEvents gossipEvents(
             ApplicationEventPublisher listeners, ObjectProvider<QuestionHandler<?>> handlers) {

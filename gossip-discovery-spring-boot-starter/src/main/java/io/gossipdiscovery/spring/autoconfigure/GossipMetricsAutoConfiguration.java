@@ -20,7 +20,7 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnBean(GossipNode.class)
 @ConditionalOnGossipDiscoveryEnabled
 public final class GossipMetricsAutoConfiguration {
-    @Bean
+    @Bean("gossip.meters")
     @ConditionalOnMissingBean
     GossipMeters gossipMeters(GossipNode node) {
         return new GossipMeters(node);

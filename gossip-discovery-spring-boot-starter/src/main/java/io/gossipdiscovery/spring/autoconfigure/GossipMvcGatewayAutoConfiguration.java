@@ -29,7 +29,7 @@ import org.springframework.context.annotation.Primary;
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 @ConditionalOnBean(ConnectionCheck.class)
 public final class GossipMvcGatewayAutoConfiguration {
-    @Bean
+    @Bean("gossip.mvcGatewayFailoverHeader")
     @ConditionalOnMissingBean
     MvcGatewayFailoverHeader gossipMvcGatewayFailoverHeader() {
         return new MvcGatewayFailoverHeader();
@@ -39,7 +39,7 @@ public final class GossipMvcGatewayAutoConfiguration {
      * Adds connection retries to the gateway's default {@link ProxyExchange}. Backs off if the
      * application defines its own.
      */
-    @Bean
+    @Bean("gossip.retryingMvcGateway")
     @ConditionalOnBean(value = ConnectRetry.class, name = "restClientProxyExchange")
     @ConditionalOnMissingBean
     @Primary

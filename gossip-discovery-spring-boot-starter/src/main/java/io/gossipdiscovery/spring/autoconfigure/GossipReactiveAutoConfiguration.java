@@ -67,7 +67,7 @@ public final class GossipReactiveAutoConfiguration {
     @ConditionalOnClass(LoadBalancerClientFactory.class)
     @ConditionalOnBean(ConnectionCheck.class)
     static class Client {
-        @Bean
+        @Bean("gossip.retryingWebClientFilter")
         @ConditionalOnProperty(
                 name = "spring.cloud.loadbalancer.retry.enabled",
                 havingValue = "false",
@@ -83,7 +83,7 @@ public final class GossipReactiveAutoConfiguration {
                     connectRetry.getIfAvailable());
         }
 
-        @Bean
+        @Bean("gossip.springRetryWebClientFilter")
         @ConditionalOnProperty(
                 name = "spring.cloud.loadbalancer.retry.enabled",
                 havingValue = "true")
@@ -96,13 +96,13 @@ public final class GossipReactiveAutoConfiguration {
                     policies, loadBalancers, transformers.orderedStream().toList());
         }
 
-        @Bean
+        @Bean("gossip.webClientFailoverHeader")
         @ConditionalOnMissingBean
         FailoverHeader.ForWebClient gossipWebClientFailoverHeader() {
             return new FailoverHeader.ForWebClient();
         }
 
-        @Bean
+        @Bean("gossip.incomingRequestFilter")
         @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
         @ConditionalOnMissingBean
         IncomingRequest.Filter gossipIncomingRequestFilter() {
@@ -114,13 +114,13 @@ public final class GossipReactiveAutoConfiguration {
     @ConditionalOnClass(value = GlobalFilter.class, name = "reactor.netty.http.client.HttpClient")
     @ConditionalOnBean(ConnectionCheck.class)
     static class Gateway {
-        @Bean
+        @Bean("gossip.webFluxGatewayFilter")
         @ConditionalOnMissingBean
         WebFluxGatewayFilter gossipWebFluxGatewayFilter() {
             return new WebFluxGatewayFilter();
         }
 
-        @Bean
+        @Bean("gossip.missingRouteFilter")
         @ConditionalOnProperty("spring.cloud.gateway.server.webflux.discovery.locator.enabled")
         @ConditionalOnMissingBean
         MissingRouteFilter gossipMissingRouteFilter(
@@ -130,7 +130,7 @@ public final class GossipReactiveAutoConfiguration {
             return new MissingRouteFilter(node, routing, loadBalancers);
         }
 
-        @Bean
+        @Bean("gossip.retryingWebFluxGateway")
         @ConditionalOnBean(ConnectRetry.class)
         static RetryingWebFluxGateway retryingWebFluxGateway() {
             return new RetryingWebFluxGateway();

@@ -19,7 +19,7 @@ import org.springframework.context.annotation.Bean;
 @AutoConfiguration
 public final class GossipSettingsCheckAutoConfiguration {
 
-    @Bean
+    @Bean("gossip.settingsCheck")
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     @RegisterReflectionForBinding(GossipDiscoveryProperties.class)
     SettingsCheck gossipSettingsCheck(ConfigurableApplicationContext context) {

@@ -58,9 +58,9 @@ class AheadOfTimeTest {
     @Test
     void processingStartsNoNode() {
         assertThat(context.getBeanFactory().getSingletonNames())
-                .doesNotContain("gossipNode", "gossipDiscoveryClient");
+                .doesNotContain("gossip.node", "gossipDiscoveryClient");
         assertThat(context.getBeanFactory().getBeanNamesForType(GossipNode.class, true, false))
-                .containsExactly("gossipNode");
+                .containsExactly("gossip.node");
     }
 
     @Test

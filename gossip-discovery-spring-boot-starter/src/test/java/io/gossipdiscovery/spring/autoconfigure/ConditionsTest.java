@@ -108,7 +108,7 @@ class ConditionsTest {
                                 .hasSingleBean(GossipHealthIndicator.class)
                                 .hasSingleBean(GossipEndpoint.class)
                                 .hasSingleBean(GossipInfoContributor.class)
-                                .doesNotHaveBean("gossipDiscoveryReady"));
+                                .doesNotHaveBean("gossip.discoveryReady"));
     }
 
     @Test
@@ -132,7 +132,7 @@ class ConditionsTest {
                                         .hasNotFailed()
                                         .hasSingleBean(GossipDiscoveryClient.class)
                                         .hasSingleBean(GossipServiceRegistry.class)
-                                        .hasBean("gossipDiscoveryReady")
+                                        .hasBean("gossip.discoveryReady")
                                         .hasSingleBean(GossipRegistration.class)
                                         .doesNotHaveBean(GossipAutoServiceRegistration.class));
     }
@@ -251,7 +251,7 @@ class ConditionsTest {
                                             assertThat(
                                                             child.getBeanFactory()
                                                                     .containsLocalBean(
-                                                                            "gossipNode"))
+                                                                            "gossip.node"))
                                                     .isFalse();
                                         }));
     }

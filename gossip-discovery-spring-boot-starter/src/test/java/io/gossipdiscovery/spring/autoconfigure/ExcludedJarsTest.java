@@ -34,18 +34,18 @@ class ExcludedJarsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "spring-boot-health, gossipEndpoint, gossipHealthIndicator",
-        "spring-boot-.*actuator|spring-boot-.*metrics, gossipNode, gossipEndpoint",
-        "micrometer-(core|jakarta9|registry-prometheus), gossipEndpoint, gossipMeters",
-        "spring-cloud-(starter-)?loadbalancer, gossipNode, gossipConnectionCheck",
-        "spring-webflux|spring-boot-.*(flux|webclient), gossipNode,gossipReactiveDiscoveryClient",
+        "spring-boot-health, gossip.endpoint, gossipHealthIndicator",
+        "spring-boot-.*actuator|spring-boot-.*metrics, gossip.node, gossip.endpoint",
+        "micrometer-(core|jakarta9|registry-prometheus), gossip.endpoint, gossip.meters",
+        "spring-cloud-(starter-)?loadbalancer, gossip.node, gossip.connectionCheck",
+        "spring-webflux|spring-boot-.*(flux|webclient), gossip.node,gossipReactiveDiscoveryClient",
         "spring-boot-(web-server|tomcat|web|.*webmvc)|tomcat-embed|jakarta.servlet"
                 + "|spring-web(mvc|flux),"
-                + " gossipNode, gossipAutoServiceRegistration",
+                + " gossip.node, gossipAutoServiceRegistration",
         // No HTTP at all, as in an application with only gRPC.
         "spring-boot-(web-server|tomcat|.*(web|http|rest|servlet|reactor).*)|tomcat-embed|jakarta.servlet"
                 + "|spring-web(mvc|flux)?|spring-cloud-(.*feign|gateway|config)|feign|reactor-netty,"
-                + " gossipConnectionCheck, gossipAutoServiceRegistration"
+                + " gossip.connectionCheck, gossipAutoServiceRegistration"
     })
     void anApplicationStartsWithoutOptionalLibraries(String jars, String there, String missing)
             throws Exception {
@@ -53,7 +53,7 @@ class ExcludedJarsTest {
         List<String> beans = run(jars + "|" + EUREKA);
 
         assertThat(beans)
-                .contains("gossipNode", "gossipDiscoveryClient", "gossipServiceRegistry", there)
+                .contains("gossip.node", "gossipDiscoveryClient", "gossipServiceRegistry", there)
                 .doesNotContain(missing);
     }
 
@@ -62,9 +62,9 @@ class ExcludedJarsTest {
         assertThat(run(EUREKA))
                 .contains(
                         "gossipHealthIndicator",
-                        "gossipEndpoint",
-                        "gossipMeters",
-                        "gossipConnectionCheck",
+                        "gossip.endpoint",
+                        "gossip.meters",
+                        "gossip.connectionCheck",
                         "gossipReactiveDiscoveryClient",
                         "gossipAutoServiceRegistration");
     }

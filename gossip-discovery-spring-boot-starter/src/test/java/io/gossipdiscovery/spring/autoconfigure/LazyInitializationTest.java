@@ -22,19 +22,19 @@ class LazyInitializationTest {
     /** Beans that only work when another bean calls them. */
     private static final Set<String> ASKED =
             Set.of(
-                    "gossipConnectionCheck", // by the load balancer
-                    "gossipPauseHandler", // by the pause endpoint
-                    "gossipMonitoredInstances", // by Spring Boot Admin
+                    "gossip.connectionCheck", // by the load balancer
+                    "gossip.pauseHandler", // by the pause endpoint
+                    "gossip.monitoredInstances", // by Spring Boot Admin
                     "gossipDiscoveryClient",
                     "gossipHealthIndicator",
-                    "gossipEndpoint",
-                    "gossipSettingsRefresh",
+                    "gossip.endpoint",
+                    "gossip.settingsRefresh",
                     "gossipReactiveDiscoveryClient",
-                    "retryingFeignCapability",
-                    "gossipWebFluxGatewayFilter",
-                    "gossipFeignFailoverHeader",
-                    "gossipWebClientFailoverHeader",
-                    "retryingWebClientFilter");
+                    "gossip.retryingFeignCapability",
+                    "gossip.webFluxGatewayFilter",
+                    "gossip.feignFailoverHeader",
+                    "gossip.webClientFailoverHeader",
+                    "gossip.retryingWebClientFilter");
 
     private final Applications applications = new Applications();
 
@@ -48,7 +48,7 @@ class LazyInitializationTest {
         Set<String> eager = ours(start("spring.main.lazy-initialization=false"));
         Set<String> lazy = ours(start("spring.main.lazy-initialization=true"));
 
-        assertThat(eager).contains("gossipHealthGroupCheck");
+        assertThat(eager).contains("gossip.healthGroupCheck");
         eager.removeAll(lazy);
         assertThat(ASKED).containsAll(eager);
     }

@@ -137,7 +137,7 @@ class GossipEventsTest {
     void anApplicationListensAsLongAsItsWebServerRuns() {
         int webServer = stock.getBean("webServerStartStop", SmartLifecycle.class).getPhase();
 
-        assertThat(stock.getBean("gossipEventSubscriptions", SmartLifecycle.class).getPhase())
+        assertThat(stock.getBean("gossip.eventSubscriptions", SmartLifecycle.class).getPhase())
                 .isLessThan(webServer);
     }
 

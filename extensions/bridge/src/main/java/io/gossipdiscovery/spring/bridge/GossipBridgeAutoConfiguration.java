@@ -24,7 +24,7 @@ import org.springframework.core.env.Environment;
 @Conditional(OnBridgeCondition.class)
 @ConditionalOnBean(GossipNode.class)
 public final class GossipBridgeAutoConfiguration {
-    @Bean
+    @Bean("gossip.bridge")
     @ConditionalOnMissingBean
     GossipBridge gossipBridge(GossipNode node, Environment environment) {
         return new GossipBridge(node, new BridgeProperties(environment));
@@ -33,7 +33,7 @@ public final class GossipBridgeAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "io.micrometer.core.instrument.binder.MeterBinder")
     static final class Meters {
-        @Bean
+        @Bean("gossip.bridgeMeters")
         @ConditionalOnMissingBean
         BridgeMeters gossipBridgeMeters(GossipBridge bridge) {
             return new BridgeMeters(bridge);

@@ -25,7 +25,7 @@ import org.springframework.core.env.Environment;
 @Conditional(OnLinksCondition.class)
 @ConditionalOnBean(GossipNode.class)
 public final class GossipLinksAutoConfiguration {
-    @Bean
+    @Bean("gossip.links")
     @ConditionalOnMissingBean
     GossipLinks gossipLinks(GossipNode node, Environment environment) {
         return new GossipLinks(node, new LinkProperties(environment));
@@ -34,7 +34,7 @@ public final class GossipLinksAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "io.micrometer.core.instrument.binder.MeterBinder")
     static final class Meters {
-        @Bean
+        @Bean("gossip.linkMeters")
         @ConditionalOnMissingBean
         LinkMeters gossipLinkMeters(GossipLinks links) {
             return new LinkMeters(links);

@@ -23,7 +23,7 @@ import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
 @ConditionalOnClass({GossipNode.class, GrpcChannelBuilderCustomizer.class})
 @ConditionalOnBean(GossipNode.class)
 public final class GossipGrpcClientAutoConfiguration {
-    @Bean
+    @Bean("gossip.grpcChannelCustomizer")
     @ConditionalOnMissingBean
     ChannelCustomizer<?> gossipGrpcChannelCustomizer(
             GossipNode node,

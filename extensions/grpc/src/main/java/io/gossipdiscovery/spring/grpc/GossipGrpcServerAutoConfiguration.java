@@ -29,13 +29,13 @@ import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
 @ConditionalOnProperty(name = "spring.grpc.server.enabled", matchIfMissing = true)
 @ConditionalOnBean(value = BindableService.class, search = SearchStrategy.CURRENT)
 public final class GossipGrpcServerAutoConfiguration {
-    @Bean
+    @Bean("gossip.grpcServer")
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     RegisteredGrpcServer gossipGrpcServer(ApplicationContext context) {
         return new RegisteredGrpcServer(context);
     }
 
-    @Bean
+    @Bean("gossip.grpcServerPhase")
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     static ServerPhasePostProcessor gossipGrpcServerPhase() {
         return new ServerPhasePostProcessor();

@@ -34,7 +34,7 @@ import org.springframework.core.env.Environment;
 @ConditionalOnGossipDiscoveryEnabled
 public final class GossipMigrationAutoConfiguration {
 
-    @Bean
+    @Bean("gossip.registryMerger")
     @ConditionalOnMissingBean
     GossipRegistryMerger gossipRegistryMerger(
             GossipNode node,
@@ -46,20 +46,20 @@ public final class GossipMigrationAutoConfiguration {
         return new GossipRegistryMerger(node, filtered.router());
     }
 
-    @Bean
+    @Bean("gossip.compositeClientPostProcessor")
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     static CompositeClientPostProcessor gossipCompositeClientPostProcessor(
             ObjectProvider<GossipRegistryMerger> merger) {
         return new CompositeClientPostProcessor(merger);
     }
 
-    @Bean
+    @Bean("gossip.sharedInstanceId")
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     SharedInstanceId gossipSharedInstanceId(ConfigurableEnvironment environment) {
         return new SharedInstanceId(environment);
     }
 
-    @Bean
+    @Bean("gossip.leftoverSettingsLog")
     @ConditionalOnMissingBean
     LeftoverSettingsLog gossipLeftoverSettingsLog(Environment environment) {
         return new LeftoverSettingsLog(environment);
@@ -72,12 +72,12 @@ public final class GossipMigrationAutoConfiguration {
             search = SearchStrategy.CURRENT)
     static class EndpointConfiguration {
 
-        @Bean
+        @Bean("gossip.serviceRegistryWebExtension")
         ServiceRegistryEndpointExtension.Web gossipServiceRegistryWebExtension(BeanFactory beans) {
             return new ServiceRegistryEndpointExtension.Web(beans);
         }
 
-        @Bean
+        @Bean("gossip.serviceRegistryJmxExtension")
         ServiceRegistryEndpointExtension.Jmx gossipServiceRegistryJmxExtension(BeanFactory beans) {
             return new ServiceRegistryEndpointExtension.Jmx(beans);
         }

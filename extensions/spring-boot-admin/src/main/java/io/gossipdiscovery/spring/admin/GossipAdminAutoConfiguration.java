@@ -22,7 +22,7 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnGossipDiscoveryEnabled
 public final class GossipAdminAutoConfiguration {
 
-    @Bean
+    @Bean("gossip.adminListenerPostProcessor")
     @ConditionalOnMissingBean
     static AdminListenerPostProcessor gossipAdminListenerPostProcessor() {
         return new AdminListenerPostProcessor();

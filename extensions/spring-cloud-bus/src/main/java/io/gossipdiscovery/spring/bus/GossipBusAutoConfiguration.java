@@ -31,7 +31,7 @@ import org.springframework.core.env.Environment;
 @ConditionalOnBusEnabled
 public final class GossipBusAutoConfiguration {
 
-    @Bean
+    @Bean("gossip.busBridge")
     @ConditionalOnMissingBean(BusBridge.class)
     GossipBusBridge gossipBusBridge(
             ObjectProvider<GossipNode> node,
@@ -47,9 +47,9 @@ public final class GossipBusAutoConfiguration {
                 consumer);
     }
 
-    @Bean
+    @Bean("gossip.busSubscriptions")
     @ConditionalOnBean({GossipNode.class, GossipBusBridge.class})
-    @ConditionalOnMissingBean(name = "gossipBusSubscriptions")
+    @ConditionalOnMissingBean(name = "gossip.busSubscriptions")
     NodeSubscriptions gossipBusSubscriptions(GossipNode node, GossipBusBridge bridge) {
         return new NodeSubscriptions(node, SmartLifecycle.DEFAULT_PHASE, bridge::subscribe);
     }

@@ -30,7 +30,7 @@ import org.springframework.web.reactive.function.client.WebClient;
 @AutoConfiguration
 @Conditional(GossipVerifiedNamesAutoConfiguration.IsSet.class)
 public final class GossipVerifiedNamesAutoConfiguration {
-    @Bean
+    @Bean("gossip.serviceCertificates")
     @ConditionalOnMissingBean
     ServiceCertificates gossipServiceCertificates(
             Environment environment, ObjectProvider<SslBundles> bundles) {
@@ -38,7 +38,7 @@ public final class GossipVerifiedNamesAutoConfiguration {
                 VerifyProperties.of(environment), SingletonSupplier.of(bundles::getObject));
     }
 
-    @Bean
+    @Bean("gossip.unpreparedClientLog")
     @ConditionalOnMissingBean
     UnpreparedClientLog gossipUnpreparedClientLog() {
         return new UnpreparedClientLog();
@@ -46,17 +46,17 @@ public final class GossipVerifiedNamesAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     static class LoadBalancers {
-        @Bean
+        @Bean("gossip.maskingLoadBalancers")
         static MaskingLoadBalancers gossipMaskingLoadBalancers(ListableBeanFactory beans) {
             return new MaskingLoadBalancers(beans);
         }
 
-        @Bean
+        @Bean("gossip.unmaskingErrors")
         static MaskedHostExceptionTranslator gossipUnmaskingErrors() {
             return new MaskedHostExceptionTranslator();
         }
 
-        @Bean
+        @Bean("gossip.unmaskingObservationFilter")
         UnmaskingTags.OfObservations gossipUnmaskingObservationFilter() {
             return new UnmaskingTags.OfObservations();
         }
@@ -65,7 +65,7 @@ public final class GossipVerifiedNamesAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "io.micrometer.core.instrument.config.MeterFilter")
     static class Meters {
-        @Bean
+        @Bean("gossip.unmaskingMeterFilter")
         UnmaskingTags.OfMeters gossipUnmaskingMeterFilter() {
             return new UnmaskingTags.OfMeters();
         }
@@ -74,7 +74,7 @@ public final class GossipVerifiedNamesAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(RestClient.class)
     static class Blocking {
-        @Bean
+        @Bean("gossip.verifyingRequestFactories")
         static VerifyingRequestFactory.Installer gossipVerifyingRequestFactories(
                 ConfigurableListableBeanFactory beans) {
             return new VerifyingRequestFactory.Installer(beans);
@@ -84,7 +84,7 @@ public final class GossipVerifiedNamesAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(WebClient.class)
     static class Reactive {
-        @Bean
+        @Bean("gossip.verifyingConnectors")
         static VerifyingConnector.Installer gossipVerifyingConnectors(
                 ConfigurableListableBeanFactory beans) {
             return new VerifyingConnector.Installer(beans);
@@ -94,7 +94,7 @@ public final class GossipVerifiedNamesAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "feign.Client")
     static class Feign {
-        @Bean
+        @Bean("gossip.verifyingFeign")
         static VerifyingFeignClient.Installer gossipVerifyingFeign(ListableBeanFactory beans) {
             return new VerifyingFeignClient.Installer(beans);
         }
@@ -105,7 +105,7 @@ public final class GossipVerifiedNamesAutoConfiguration {
             value = NettyRoutingFilter.class,
             name = "reactor.netty.http.client.HttpClient")
     static class Gateway {
-        @Bean
+        @Bean("gossip.verifyingGateway")
         static VerifyingRoutingFilter.Installer gossipVerifyingGateway(ListableBeanFactory beans) {
             return new VerifyingRoutingFilter.Installer(beans);
         }
