@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.bridge;
 
 import io.gossipdiscovery.bridge.internal.TextSettings;
 import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
+import io.gossipdiscovery.spring.spi.FileSetting;
 
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -37,11 +38,21 @@ final class BridgeProperties {
         return new TextSettings(
                 name ->
                         LISTS.contains(name)
-                                ? String.join(
-                                        ",",
-                                        binder.bind(PREFIX + name, Bindable.listOf(String.class))
-                                                .orElseGet(List::of))
-                                : binder.bind(PREFIX + name, String.class).orElseGet(() -> ""));
+                                ? list(binder, PREFIX + name)
+                                : text(binder, PREFIX + name));
+    }
+
+    /** Returns the value of a property, or an empty string. A file's location becomes a path. */
+    static String text(Binder binder, String name) {
+        String value = binder.bind(name, String.class).orElseGet(() -> "");
+        boolean isFile = name.endsWith("-file") || name.contains(".tls-");
+        return isFile ? FileSetting.toPath(name, value) : value;
+    }
+
+    /** Returns the items of a list property, separated by commas. */
+    static String list(Binder binder, String name) {
+        return String.join(
+                ",", binder.bind(name, Bindable.listOf(String.class)).orElseGet(List::of));
     }
 
     /**

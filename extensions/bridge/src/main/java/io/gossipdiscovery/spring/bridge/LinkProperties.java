@@ -1,9 +1,11 @@
 package io.gossipdiscovery.spring.bridge;
 
+import static io.gossipdiscovery.spring.bridge.BridgeProperties.list;
+import static io.gossipdiscovery.spring.bridge.BridgeProperties.text;
+
 import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 
-import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -99,15 +101,6 @@ final class LinkProperties {
             links.add(link);
         }
         return links;
-    }
-
-    private static String text(Binder binder, String name) {
-        return binder.bind(name, String.class).orElseGet(() -> "");
-    }
-
-    private static String list(Binder binder, String name) {
-        return String.join(
-                ",", binder.bind(name, Bindable.listOf(String.class)).orElseGet(List::of));
     }
 
     /**

@@ -37,6 +37,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -213,5 +214,34 @@ class GossipLinksTest {
                 .run(context -> assertThat(context).hasNotFailed());
 
         assertThat(output).containsOnlyOnce("no such setting").contains("unheard-of is ignored");
+    }
+
+    @Test
+    void filesMayBeResourceLocations() {
+        Map<String, Object> file =
+                new HashMap<>(
+                        Map.of(
+                                SITES + "name",
+                                "eu",
+                                SITES + "listen",
+                                "0",
+                                SITES + "links[0].site",
+                                "us"));
+        for (String name :
+                List.of(
+                        "links[0].key-file",
+                        "weight-file",
+                        "tls-certificate",
+                        "tls-key",
+                        "tls-trust")) {
+            file.put(SITES + name, "file:a b");
+        }
+        Path path = Path.of("a b");
+
+        SiteSettings config = config(file, Map.of());
+
+        assertThat(config.links().get(0).keyFile()).isEqualTo(path);
+        assertThat(config.weightFile()).contains(path);
+        assertThat(config.tls()).contains(new SiteSettings.Tls(path, path, path));
     }
 }

@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.internal.network;
 
 import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
 
+import io.gossipdiscovery.internal.shared.UrlParts;
 import io.gossipdiscovery.internal.shared.config.BindConfig;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.shared.config.SecurityMode;
@@ -16,6 +17,7 @@ import org.springframework.cloud.commons.util.InetUtilsProperties;
 import org.springframework.util.StringUtils;
 
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -44,10 +46,10 @@ public final class BindMapping {
     /**
      * Returns the IP address set in {@code bind.address}. The port of the result has no meaning.
      *
-     * @throws InvalidGossipPropertyException if the setting is not an IP address
+     * @throws InvalidGossipPropertyException if the setting does not resolve to an IP address
      */
     public static Address bound(GossipDiscoveryProperties properties) {
-        return literal(BIND_ADDRESS, properties.bind().address());
+        return resolve(BIND_ADDRESS, properties.bind().address());
     }
 
     /**
@@ -93,7 +95,7 @@ public final class BindMapping {
         if (!StringUtils.hasText(set)) {
             return bound.isWildcard() && selectsInterfaces(inetUtils) ? selected(inetUtils) : bound;
         }
-        Address advertised = literal(ADVERTISE_ADDRESS, set);
+        Address advertised = resolve(ADVERTISE_ADDRESS, set);
         if (advertised.isWildcard()) {
             throw new InvalidGossipPropertyException(
                     ADVERTISE_ADDRESS,
@@ -213,15 +215,18 @@ public final class BindMapping {
         return literals;
     }
 
-    private static Address literal(String property, String value) {
+    private static Address resolve(String property, String value) {
+        String host = value.trim();
         try {
-            return Address.of(value.trim(), 1);
-        } catch (IllegalArgumentException e) {
+            // InetAddress alone would also accept an empty value, and incomplete ones such as 10.1.
+            return UrlParts.isHost(host)
+                    ? Address.of(InetAddress.getByName(host), 1)
+                    : Address.of(host, 1);
+        } catch (IllegalArgumentException | UnknownHostException e) {
             throw new InvalidGossipPropertyException(
                     property,
-                    "is '" + value + "', which is not an IP address",
-                    "Write an IPv4 or IPv6 address such as 127.0.0.1. Host names are not"
-                            + " supported.");
+                    "is '" + value + "', which is neither an IP address nor a known host name",
+                    "Write an IPv4 or IPv6 address such as 127.0.0.1, or a name that resolves to one.");
         }
     }
 }

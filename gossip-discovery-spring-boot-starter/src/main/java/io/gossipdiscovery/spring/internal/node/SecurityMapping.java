@@ -6,6 +6,7 @@ import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.shared.config.SecurityConfig;
 import io.gossipdiscovery.internal.shared.node.ClusterKeys;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.spi.FileSetting;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import java.util.function.Supplier;
@@ -23,6 +24,7 @@ final class SecurityMapping {
         String keyFile = set.keyFile() == null ? "" : set.keyFile();
         set.key().forEach(key -> requireResolved("security.key", key));
         requireResolved("security.key-file", keyFile);
+        String path = FileSetting.toPath(PREFIX + ".security.key-file", keyFile);
         return explained(
                 "security",
                 () ->
@@ -30,7 +32,7 @@ final class SecurityMapping {
                                 .security()
                                 .withMode(set.mode())
                                 .withKeys(set.key())
-                                .withKeyFile(keyFile));
+                                .withKeyFile(path));
     }
 
     /** Reads the keys, so that the application does not start with an invalid one. */

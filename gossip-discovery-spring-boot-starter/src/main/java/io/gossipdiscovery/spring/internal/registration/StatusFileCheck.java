@@ -4,6 +4,7 @@ import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryPropert
 
 import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spring.spi.FileSetting;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,7 @@ public final class StatusFileCheck extends StatusCheck {
     /** Creates a check that does nothing if the file is null or blank. */
     public StatusFileCheck(GossipAutoServiceRegistration registration, @Nullable String file) {
         super(registration, "status file " + file, Duration.ofSeconds(1));
-        this.file = file;
+        this.file = file == null ? null : FileSetting.toPath(PROPERTY, file);
     }
 
     @Override

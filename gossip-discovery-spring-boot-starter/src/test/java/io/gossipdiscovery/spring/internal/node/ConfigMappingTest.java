@@ -20,9 +20,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 class ConfigMappingTest {
@@ -205,7 +209,7 @@ class ConfigMappingTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "bind.address=localhost|bind.address is 'localhost'|such as 127.0.0.1",
+                "bind.address=127.1|bind.address is '127.1'|such as 127.0.0.1",
                 "bind.address=300.1.1.1|bind.address is '300.1.1.1'|such as 127.0.0.1",
                 "bind.address=10.0.0.7|bind.address is 10.0.0.7|security.mode to 'none'",
                 "bind.address=0.0.0.0|bind.address is 0.0.0.0|security.mode to 'none'",
@@ -213,7 +217,7 @@ class ConfigMappingTest {
                 "registration.health-check-interval=10|registration.health-check-interval is less than|such as 10s",
                 "bind.port=70000|bind.port is invalid|within these bounds",
                 "advertise.address=10.0.0.7|advertise.address is 10.0.0.7|security.mode",
-                "advertise.address=example.org|advertise.address is 'example.org'|IPv4 or IPv6",
+                "advertise.address=http://shop|advertise.address is 'http://shop'|IPv4 or IPv6",
                 "advertise.address=0.0.0.0|advertise.address is 0.0.0.0|at which other nodes",
                 "advertise.address=224.0.0.1|advertise.address is 224.0.0.1, a multicast|address",
                 "advertise.address=::1|advertise.address is ::1, but|to listen on both",
@@ -222,6 +226,7 @@ class ConfigMappingTest {
                 "seeds=[fd00::8]:1|seeds cannot be reached from gossip.discovery.bind|Use IPv4 for",
                 "security.key=secret|security.key is invalid|openssl rand -base64 32",
                 "security.key-file=/none|security.key-file is invalid|Cannot read the file",
+                "security.key-file=classpath:none|security.key-file cannot be read|path of a file",
                 "cluster=|cluster is invalid|remove it to use the default",
                 "probe.timeout=1ms|probe is invalid: probe.timeout must be|within these bounds",
                 "probe.timeout=400ms|probe is invalid: probe.interval must be at least 3 times probe.timeout|bounds",
@@ -270,6 +275,35 @@ class ConfigMappingTest {
                 .satisfies(e -> assertThat(e.fix()).doesNotContain(wrong));
         assertThat(Settings.of("security.key=" + KEY).toString()).doesNotContain(KEY);
         assertThat(map("security.key=" + KEY).toString()).doesNotContain(KEY);
+    }
+
+    @Test
+    void addressesMayBeHostNames() {
+        assertThat(map("bind.address=localhost", "advertise.address=localhost")).isEqualTo(map());
+    }
+
+    @Test
+    void theKeyFileMayBeAResourceLocation(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("the key"), KEY);
+        Path jar = folder.resolve("application.jar");
+        try (var entries = FileSystems.newFileSystem(jar, Map.of("create", "true"))) {
+            Files.copy(file, entries.getPath("key"));
+        }
+        ClassLoader before = Thread.currentThread().getContextClassLoader();
+        try (var loader = new URLClassLoader(new URL[] {jar.toUri().toURL()}, before)) {
+            Thread.currentThread().setContextClassLoader(loader);
+            for (String location :
+                    List.of(
+                            "file:" + file,
+                            file.toUri().toString(),
+                            "classpath:key",
+                            "classpath:/key")) {
+                String path = map("security.key-file=" + location).security().keyFile();
+                assertThat(Path.of(path)).as(location).hasContent(KEY);
+            }
+        } finally {
+            Thread.currentThread().setContextClassLoader(before);
+        }
     }
 
     private static NodeConfig map(String... settings) {

@@ -79,7 +79,7 @@ class UnlistedWarningTest {
                 applications.start(
                         "shop",
                         "gossip.discovery.registration.initial-status=out-of-service",
-                        "gossip.discovery.registration.status-file=" + status);
+                        "gossip.discovery.registration.status-file=" + status.toUri());
         assertThat(shop.getBean(GossipAutoServiceRegistration.class).reasonsForNoCalls(""))
                 .isEmpty();
 
