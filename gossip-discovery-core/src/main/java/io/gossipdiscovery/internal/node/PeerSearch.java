@@ -144,6 +144,10 @@ final class PeerSearch {
             log.info(
                     "Found no other node on this machine yet. This node listens on loopback, so nodes"
                             + " on other machines or in other containers cannot find it.");
+        } else if (tried.isEmpty() && !addresses().isEmpty()) {
+            log.info(
+                    "This node is the first of cluster '{}', because its seeds name only itself.",
+                    config.cluster());
         } else if (tried.isEmpty()) {
             log.warn(
                     "Found no other node of cluster '{}', because this node has no seeds. Set seeds to"

@@ -94,7 +94,7 @@ public final class ConfigMapping {
     private static List<String> seeds(GossipDiscoveryProperties properties) {
         List<String> given = properties.seeds();
         return given == null
-                ? defaultSeeds(properties)
+                ? defaultSeeds(BindMapping.bound(properties))
                 : seeds(PREFIX + ".seeds", given, properties);
     }
 
@@ -121,12 +121,11 @@ public final class ConfigMapping {
      * Returns one loopback seed for each port from 7946 to 7955, so that applications on this
      * machine find each other. Returns none if this node does not listen on loopback.
      */
-    private static List<String> defaultSeeds(GossipDiscoveryProperties properties) {
-        Address bound = BindMapping.bound(properties);
+    static List<String> defaultSeeds(Address bound) {
         if (!bound.isLoopback()) {
             return List.of();
         }
-        Address usual = Address.of(bound.isV4() ? "127.0.0.1" : "::1", 1);
+        Address usual = Address.of(bound.isV4() ? "127.0.0.1" : "::1", bound.port());
         return Stream.of(bound, usual)
                 .distinct()
                 .flatMap(

@@ -3,10 +3,14 @@ package io.gossipdiscovery.spring.internal.node;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.shared.TextSanitizer;
+import io.gossipdiscovery.internal.shared.diagnostics.SeedLookup;
+import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.model.Address;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import org.springframework.util.ClassUtils;
 
 import reactor.core.scheduler.Schedulers;
@@ -55,14 +59,32 @@ public final class InitialViewWaiter {
 
     private final GossipDiscovery node;
     private final Duration joinTimeout;
+    private final boolean hasDefaultSeeds;
     private final long startNanos = System.nanoTime();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private volatile boolean isOver;
     private volatile boolean hasView;
 
-    public InitialViewWaiter(GossipDiscovery node, Duration joinTimeout) {
+    /**
+     * Starts the wait, unless the node is the first one on this machine.
+     *
+     * @param defaultSeeds the loopback ports at which local applications find each other. If the
+     *     node has only these seeds and they refuse connections, there is no cluster to wait for
+     */
+    InitialViewWaiter(GossipDiscovery node, Duration joinTimeout, List<String> defaultSeeds) {
         this.node = node;
         this.joinTimeout = joinTimeout;
+        List<String> seeds =
+                NodeAccess.inspect(node).seeds().stream().map(SeedLookup::source).toList();
+        hasDefaultSeeds = !seeds.isEmpty() && seeds.equals(defaultSeeds);
+        if (hasDefaultSeeds && joinTimeout.isZero()) {
+            hasView =
+                    seeds.stream()
+                            .map(Address::parse)
+                            .filter(it -> !it.equals(node.self().address()))
+                            .allMatch(JoinGateInputs::refuses);
+            isOver = hasView;
+        }
     }
 
     /** Returns how long lookups wait for a seed that does not answer. */
@@ -157,12 +179,15 @@ public final class InitialViewWaiter {
                         ? "all services"
                         : "the service '" + TextSanitizer.of(service) + "'";
         if (node.isRunning() && warned.size() < MAX_WARNINGS && warned.add(what)) {
-            log.warn(
-                    "A lookup of {} was answered before this node had learned the cluster from another node, so instances may be missing. {}",
-                    what,
-                    canBlock()
-                            ? "If other nodes are running, check gossip.discovery.seeds. To wait longer, set gossip.discovery.join.timeout."
-                            : "It could not wait, because its thread is an event loop or was interrupted. On an event loop, use ReactiveDiscoveryClient.");
+            // The default seeds cannot be wrong, but their ports may belong to another cluster.
+            boolean isFirst = hasDefaultSeeds && isOver && node.members().size() == 1;
+            log.atLevel(isFirst ? Level.INFO : Level.WARN)
+                    .log(
+                            "A lookup of {} was answered before this node had learned the cluster from another node, so instances may be missing. {}",
+                            what,
+                            canBlock()
+                                    ? "This is expected for the first node of a cluster. Otherwise, check gossip.discovery.seeds. To wait longer, set gossip.discovery.join.timeout."
+                                    : "It could not wait, because its thread is an event loop or was interrupted. On an event loop, use ReactiveDiscoveryClient.");
         }
     }
 

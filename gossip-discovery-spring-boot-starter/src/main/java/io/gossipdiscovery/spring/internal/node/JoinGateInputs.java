@@ -89,7 +89,7 @@ record JoinGateInputs(GossipDiscovery node, List<String> readySeeds) implements 
                 .anyMatch(it -> it.status().isLive() && it.id().address().equals(address));
     }
 
-    private static boolean refuses(Address address) {
+    static boolean refuses(Address address) {
         return TcpProbe.once(address.host(), address.port(), REFUSAL_TIMEOUT)
                 == TcpProbe.Result.REFUSED;
     }

@@ -17,6 +17,7 @@ import org.springframework.boot.SpringBootVersion;
 import org.springframework.context.SmartLifecycle;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -170,7 +171,8 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
             GossipDiscovery node = startNode();
             latest = node;
             running = true;
-            viewWaiter = new InitialViewWaiter(node, joinTimeout);
+            List<String> defaultSeeds = ConfigMapping.defaultSeeds(node.self().address());
+            viewWaiter = new InitialViewWaiter(node, joinTimeout, defaultSeeds);
         }
     }
 

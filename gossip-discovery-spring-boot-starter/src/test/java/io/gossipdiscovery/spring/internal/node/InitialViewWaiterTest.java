@@ -17,8 +17,14 @@ import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.ServiceInstance;
@@ -44,10 +50,18 @@ class InitialViewWaiterTest {
             ConfigMapping.toConfig(
                     Settings.of("bind.port=0", "seeds=", "cluster=test-" + UUID.randomUUID()));
     private final AtomicReference<List<Address>> seeds = new AtomicReference<>(SILENT_SEED);
+    private final LoggingSystem logging = LoggingSystem.get(getClass().getClassLoader());
     private NodeLifecycle node;
+
+    /** Other tests may have changed the level of the root logger. */
+    @BeforeEach
+    void showInfo() {
+        logging.setLogLevel("io.gossipdiscovery", LogLevel.INFO);
+    }
 
     @AfterEach
     void close() {
+        logging.setLogLevel("io.gossipdiscovery", null);
         node.close();
     }
 
@@ -158,6 +172,49 @@ class InitialViewWaiterTest {
         assertThat(client(Duration.ZERO).getInstances("stock")).isEmpty();
 
         assertThat(output).doesNotContain("A lookup of");
+    }
+
+    @Test
+    @Tag("slow")
+    void aNodeWhoseSeedsNameOnlyItselfSaysThatItIsTheFirst(CapturedOutput output) {
+        client(Duration.ZERO);
+        seeds.set(List.of(node.discovery().self().address()));
+
+        await().atMost(LIMIT)
+                .until(() -> output.getAll().contains("of cluster '" + config.cluster()));
+
+        assertThat(output).containsPattern("INFO.*This node is the first of cluster");
+    }
+
+    @Test
+    void theFirstNodeOnAMachineNeitherWaitsNorWarns(CapturedOutput output) {
+        List<String> refusing = List.of(SILENT_SEED.get(0).toString());
+        node = new NodeLifecycle(config.seeds(refusing), Duration.ZERO);
+
+        var waiter = new InitialViewWaiter(node.discovery(), Duration.ZERO, refusing);
+
+        assertThat(waiter.isReady("stock")).isTrue();
+        waiter.await("stock");
+        assertThat(output).doesNotContain("A lookup of");
+        assertThat(new InitialViewWaiter(node.discovery(), LONG_TIMEOUT, refusing).isReady("stock"))
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theSecondNodeOnAMachineFindsTheFirstIfItHasTheSameCluster(
+            boolean isSame, CapturedOutput output) {
+        try (GossipDiscovery first = NodeAccess.start(isSame ? config : config.cluster("other"))) {
+            first.register(Instance.of("stock", "stock-1", "127.0.0.1", 8080));
+            List<String> local =
+                    List.of(SILENT_SEED.get(0).toString(), first.self().address().toString());
+            node = new NodeLifecycle(config.seeds(local), Duration.ZERO);
+
+            new InitialViewWaiter(node.discovery(), Duration.ZERO, local).await("stock");
+
+            assertThat(node.catalog().all("stock")).hasSize(isSame ? 1 : 0);
+            assertThat(output).doesNotContainPattern("WARN.*A lookup of");
+        }
     }
 
     private GossipDiscoveryClient client(Duration joinTimeout) {
