@@ -93,7 +93,11 @@ final class PeerSearch {
     /** Records the result of a TCP connection attempt, so {@link #explain} can report it. */
     void connectionAttemptEnded(Address address, boolean isAccepted) {
         if (view.peers() == 0 && failures.size() < MAX_FAILURES) {
-            failures.put(address, isAccepted ? "not a node of this cluster" : "connection refused");
+            // The reply needs a new connection, so the fault may lie on either side.
+            String unanswered =
+                    "connected, but no reply: it cannot reach this node at %s, or is not in this cluster"
+                            .formatted(view.self().address());
+            failures.put(address, isAccepted ? unanswered : "connection refused");
         }
     }
 

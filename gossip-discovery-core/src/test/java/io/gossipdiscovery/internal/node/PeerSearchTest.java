@@ -55,7 +55,10 @@ class PeerSearchTest {
                                 .equals(
                                         List.of(
                                                 gone + " (connection refused)",
-                                                stranger + " (not a node of this cluster)")),
+                                                stranger
+                                                        + " (connected, but no reply: it cannot reach this node at "
+                                                        + node.self().address()
+                                                        + ", or is not in this cluster)")),
                 node.diagnostics()::explainSeeds);
     }
 

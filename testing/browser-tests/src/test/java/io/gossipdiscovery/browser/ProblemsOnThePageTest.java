@@ -58,8 +58,8 @@ class ProblemsOnThePageTest {
         cluster.announce(
                 "stock-1",
                 ProblemKind.TCP_BLOCKED,
-                "Large events and metadata do not reach 10.1.0.2:7946.");
-        awaitHeadline(CALM, "TCP carries no data for stock-1.", "tcp");
+                "10.1.0.2:7946 does not receive TCP data from stock-1.");
+        awaitHeadline(CALM, "10.1.0.2:7946 does not receive TCP data from stock-1.", "tcp");
         cluster.link("edge-1", "west", State.LINKED, "cannot connect to stock in west");
         awaitHeadline(
                 CALM,

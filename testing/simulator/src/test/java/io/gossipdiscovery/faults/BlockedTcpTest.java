@@ -82,6 +82,25 @@ class BlockedTcpTest {
         assertThat(Scenario.traffic(cluster).tcpBytes()).isEqualTo(before);
     }
 
+    @RandomSeeds(10)
+    void eachProblemBeginsWithTheNodeThatAcceptsNoConnections(long seed) {
+        // The simulator blocks TCP in both directions, so only a third node tells the two apart.
+        int size = 3 + Math.floorMod(seed, 6);
+        int laptop = size - 1;
+        SimCluster cluster = SimCluster.of(size).seed(seed).scenario("laptop").seeds(0).build();
+        for (int from = 0; from < laptop; from++) {
+            cluster.network().block(TransportKind.TCP, from, laptop);
+        }
+
+        cluster.startAll();
+        cluster.runFor(PROMISED.multipliedBy(2));
+
+        assertThat(problems(cluster.node(0)))
+                .extracting(Problem::summary)
+                .isNotEmpty()
+                .allMatch(it -> it.contains(cluster.node(laptop).address() + " does not receive"));
+    }
+
     private static void blockTcp(SimCluster cluster) {
         for (int from = 0; from < cluster.size(); from++) {
             for (int to = 0; to < cluster.size(); to++) {

@@ -241,9 +241,15 @@ public final class ProblemTracker {
     }
 
     private static Problem announced(Member member, NodeProblem problem) {
+        String subject = member.id().address().toString();
+        if (problem.kind() == ProblemKind.TCP_BLOCKED) {
+            // The member that reports this may be healthy. Its text names the affected node.
+            String advice =
+                    "Large events and metadata do not arrive. Check firewalls, proxies and the MTU.";
+            return new Problem(problem.kind(), subject, false, problem.detail(), advice);
+        }
         String summary =
                 switch (problem.kind()) {
-                    case TCP_BLOCKED -> "TCP carries no data for %s.";
                     case BRIDGE_SELF_PRESERVATION ->
                             "The bridge %s keeps instances that may have ended.";
                     case BRIDGE_FULL -> "The bridge %s is full.";
@@ -251,10 +257,6 @@ public final class ProblemTracker {
                     default -> "The node %s has a problem.";
                 };
         return new Problem(
-                problem.kind(),
-                member.id().address().toString(),
-                false,
-                summary.formatted(member.name()),
-                problem.detail());
+                problem.kind(), subject, false, summary.formatted(member.name()), problem.detail());
     }
 }

@@ -92,12 +92,37 @@ final class TcpCheck {
     private void countFailure(TrackedMember member) {
         if (member.contact().traffic(TransportKind.UDP).receivedNanos >= startedNanos
                 && ++failures == FAILURES) {
-            announce(
-                    Optional.of(
-                            "Large events and metadata do not reach "
-                                    + member.address()
-                                    + ". Check the firewalls, the proxies and the MTU between the two nodes."));
+            announce(Optional.of(describeFault(member)));
         }
+    }
+
+    /**
+     * Names the node that receives no data first. Either the ping or its reply was lost. If neither
+     * the member nor another machine has reached this node by TCP yet, it was probably the reply.
+     * Other nodes on this machine prove nothing, because they bypass its firewall.
+     */
+    private String describeFault(TrackedMember member) {
+        TrackedMember self = membership.members().self();
+        boolean isReached =
+                membership.members().live().stream()
+                        .filter(
+                                it ->
+                                        it == member
+                                                || !it.address()
+                                                        .host()
+                                                        .equals(self.address().host()))
+                        .map(it -> it.contact().traffic(TransportKind.TCP))
+                        .anyMatch(it -> it.receivedNanos != Timers.NEVER);
+        return "%s does not receive TCP data from %s."
+                .formatted(nameOf(isReached ? member : self), nameOf(isReached ? self : member));
+    }
+
+    private static String nameOf(TrackedMember member) {
+        String address = member.address().toString();
+        return member.snapshot()
+                .firstInstance()
+                .map(it -> it.name() + " at " + address)
+                .orElse(address);
     }
 
     private @Nullable TrackedMember nextTarget() {

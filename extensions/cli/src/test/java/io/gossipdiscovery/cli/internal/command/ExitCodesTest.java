@@ -62,7 +62,7 @@ class ExitCodesTest {
             Result result = cluster.run(command);
             assertThat(result.out())
                     .contains(
-                            "TCP carries no data for stock-2.", asked.self().address().toString());
+                            asked.self().address() + " does not receive TCP data from stock-2 at ");
             assertThat(result.code()).isOne();
         }
     }
