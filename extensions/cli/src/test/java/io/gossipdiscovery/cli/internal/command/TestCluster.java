@@ -90,7 +90,7 @@ public final class TestCluster implements AutoCloseable {
     void stop(GossipDiscovery node) {
         node.deregister(node.registered().get(0));
         await(() -> nodes.stream().allMatch(it -> instances(it) == nodes.size() - 1));
-        node.leave(Duration.ZERO).join();
+        node.leave(LIMIT).join();
         node.close();
         awaitEnd(node, MemberStatus.LEFT);
     }
