@@ -1,5 +1,6 @@
 package io.gossipdiscovery.sample;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.annotation.Profile;
@@ -28,12 +29,12 @@ class ShopController {
     }
 
     @GetMapping("/")
-    Order withRestClient() {
+    @Nullable Order withRestClient() {
         return orders.get().uri("/latest").retrieve().body(Order.class);
     }
 
     @GetMapping("/rest-template")
-    Order withRestTemplate() {
+    @Nullable Order withRestTemplate() {
         return restTemplate.getForObject("http://orders/latest", Order.class);
     }
 

@@ -72,7 +72,10 @@ class SampleIT {
     }
 
     private static void assertNoWarning(SampleProcess process) {
-        assertThat(process.log()).doesNotContain(" WARN ", " ERROR ");
+        // Netty warns on a machine without a network card.
+        assertThat(process.log().lines())
+                .filteredOn(line -> !line.contains("MacAddressUtil"))
+                .noneMatch(line -> line.contains(" WARN ") || line.contains(" ERROR "));
     }
 
     private List<String> statusesAt(String address) {
