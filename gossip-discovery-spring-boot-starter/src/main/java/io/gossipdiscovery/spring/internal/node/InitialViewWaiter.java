@@ -59,7 +59,6 @@ public final class InitialViewWaiter {
 
     private final GossipDiscovery node;
     private final Duration joinTimeout;
-    private final boolean hasDefaultSeeds;
     private final long startNanos = System.nanoTime();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private volatile boolean isOver;
@@ -76,8 +75,7 @@ public final class InitialViewWaiter {
         this.joinTimeout = joinTimeout;
         List<String> seeds =
                 NodeAccess.inspect(node).seeds().stream().map(SeedLookup::source).toList();
-        hasDefaultSeeds = !seeds.isEmpty() && seeds.equals(defaultSeeds);
-        if (hasDefaultSeeds && joinTimeout.isZero()) {
+        if (!seeds.isEmpty() && seeds.equals(defaultSeeds) && joinTimeout.isZero()) {
             hasView =
                     seeds.stream()
                             .map(Address::parse)
@@ -179,8 +177,8 @@ public final class InitialViewWaiter {
                         ? "all services"
                         : "the service '" + TextSanitizer.of(service) + "'";
         if (node.isRunning() && warned.size() < MAX_WARNINGS && warned.add(what)) {
-            // The default seeds cannot be wrong, but their ports may belong to another cluster.
-            boolean isFirst = hasDefaultSeeds && isOver && node.members().size() == 1;
+            // A node that is alone may be the first one. If its seeds fail, the core warns of that.
+            boolean isFirst = isOver && node.members().size() == 1;
             log.atLevel(isFirst ? Level.INFO : Level.WARN)
                     .log(
                             "A lookup of {} was answered before this node had learned the cluster from another node, so instances may be missing. {}",

@@ -140,7 +140,7 @@ class InitialViewWaiterTest {
     }
 
     @Test
-    void anAnswerWithoutAViewWarnsOnceAndNamesTheService(CapturedOutput output) {
+    void anAnswerWithoutAViewIsLoggedOnceAndNamesTheService(CapturedOutput output) {
         GossipDiscoveryClient client = client(Duration.ZERO);
 
         assertThat(client.getInstances("stock")).isEmpty();
