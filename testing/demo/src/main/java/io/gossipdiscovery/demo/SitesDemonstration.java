@@ -88,7 +88,7 @@ public final class SitesDemonstration {
                 line = input.readLine();
             }
         } catch (IllegalStateException e) {
-            say("%s", e.getMessage());
+            System.err.println(e.getMessage());
             System.exit(1);
         }
         System.exit(0);
