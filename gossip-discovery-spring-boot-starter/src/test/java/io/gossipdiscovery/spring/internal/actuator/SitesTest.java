@@ -32,8 +32,13 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 
+import reactor.core.publisher.Mono;
+import reactor.netty.DisposableServer;
+import reactor.netty.http.server.HttpServer;
+
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -51,12 +56,14 @@ class SitesTest {
                     "management.endpoint.health.show-details=always");
     private final GossipNode node = shop.getBean(GossipNode.class);
     private final GossipDiscovery link = startNode();
+    private final List<DisposableServer> servers = new ArrayList<>();
     private final List<String> events = new CopyOnWriteArrayList<>();
 
     @AfterEach
     void close() {
         link.close();
         applications.close();
+        servers.forEach(DisposableServer::disposeNow);
     }
 
     /** One test, because the start of an application takes long. */
@@ -103,7 +110,7 @@ class SitesTest {
         Map<String, String> ingress = Map.of("management.port", "81");
         link.held()
                 .hold(
-                        Instance.of("ledger", "ingress", "10.9.0.1", 80)
+                        Instance.of("ledger", "ingress", "127.0.0.1", startServer())
                                 .withMetadata(ingress)
                                 .withRemote(new Instance.Remote("us", true, false, 9)),
                         Holding.ELSEWHERE);
@@ -195,14 +202,23 @@ class SitesTest {
                                 "cluster=" + node.cluster())));
     }
 
-    /** The application itself answers the calls to all instances. */
     private Instance instance(String service, int number, String key, String value) {
-        return Instance.of(
-                        service,
-                        "orders-" + number,
-                        (value.equals("b") ? "127.0.1." : "127.0.0.") + number,
-                        Applications.port(shop))
-                .withMetadata(Map.of(key, value));
+        return Instance.of(service, "orders-" + number, "127.0.0.1", startServer())
+                .withMetadata(key, value);
+    }
+
+    /** Starts a web server that answers each call with its port, and returns that port. */
+    private int startServer() {
+        DisposableServer server =
+                HttpServer.create()
+                        .host("127.0.0.1")
+                        .port(0)
+                        .handle(
+                                (request, response) ->
+                                        response.sendString(Mono.just("" + request.hostPort())))
+                        .bindNow();
+        servers.add(server);
+        return server.port();
     }
 
     private void announce(State state, String problem) {
