@@ -103,14 +103,10 @@ final class TcpCheck {
      */
     private String describeFault(TrackedMember member) {
         TrackedMember self = membership.members().self();
+        String host = self.address().host();
         boolean isReached =
                 membership.members().live().stream()
-                        .filter(
-                                it ->
-                                        it == member
-                                                || !it.address()
-                                                        .host()
-                                                        .equals(self.address().host()))
+                        .filter(it -> it == member || !it.address().host().equals(host))
                         .map(it -> it.contact().traffic(TransportKind.TCP))
                         .anyMatch(it -> it.receivedNanos != Timers.NEVER);
         return "%s does not receive TCP data from %s."

@@ -56,9 +56,7 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
                 mark.add(field.key + "=" + escape(value));
             }
         }
-        Map<String, String> metadata = new HashMap<>(instance.metadata());
-        metadata.put(MARK, mark.toString());
-        return instance.withMetadata(metadata);
+        return instance.withMetadata(MARK, mark.toString());
     }
 
     /**

@@ -21,7 +21,6 @@ import org.slf4j.Logger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -535,9 +534,8 @@ public final class Registry {
         if (!notProbed.matches(allowed.instance().service())) {
             return allowed;
         }
-        Map<String, String> metadata = new HashMap<>(allowed.instance().metadata());
-        metadata.put(Instance.PROBE, "false");
-        return new EurekaRegistration(allowed.instance().withMetadata(metadata), allowed.fields());
+        return new EurekaRegistration(
+                allowed.instance().withMetadata(Instance.PROBE, "false"), allowed.fields());
     }
 
     /**

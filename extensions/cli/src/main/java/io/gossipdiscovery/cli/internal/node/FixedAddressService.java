@@ -90,9 +90,7 @@ final class FixedAddressService {
 
     /** Tells all nodes that they must not connect to the service in order to check it. */
     void forbidProbes() {
-        Map<String, String> metadata = new HashMap<>(instance.metadata());
-        metadata.put(Instance.PROBE, "false");
-        instance = instance.withMetadata(metadata);
+        instance = instance.withMetadata(Instance.PROBE, "false");
     }
 
     Instance instance() {
