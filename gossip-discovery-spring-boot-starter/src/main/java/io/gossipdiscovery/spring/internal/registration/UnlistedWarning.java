@@ -41,6 +41,12 @@ public final class UnlistedWarning
         }
     }
 
+    /** The listener must run on the thread that starts the application, to inspect it later. */
+    @Override
+    public boolean supportsAsyncExecution() {
+        return false;
+    }
+
     @Override
     public void close() {
         timer.shutdownNow();
