@@ -54,7 +54,7 @@ jobs:
       # .ci/run installs its tools from Debian's packages. Debian 12 has JDK 17.
       image: debian:12
       # The network tests create network namespaces. --init collects the processes that tests kill.
-      options: --init --cap-add NET_ADMIN --cap-add SYS_ADMIN --security-opt apparmor=unconfined --device /dev/net/tun
+      options: --init --cap-add NET_ADMIN --cap-add SYS_ADMIN --security-opt apparmor=unconfined --device /dev/net/tun --sysctl net.ipv6.conf.all.disable_ipv6=0
     steps:
       # Without Git, the checkout would be a plain download.
       - run: apt-get update -qq && apt-get install -y -qq git ca-certificates && git config --system safe.directory '*'
