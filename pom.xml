@@ -397,6 +397,12 @@
                 <module>parents/boot3</module>
                 <module>extensions/spring-boot3-starter</module>
                 <module>extensions/spring-boot3-cloud-bus</module>
+            </modules>
+        </profile>
+        <!-- Runs the tests on Spring Boot 3, together with the profile "boot3": ./dev boot3 -->
+        <profile>
+            <id>boot3-tests</id>
+            <modules>
                 <module>testing/boot3-tests</module>
             </modules>
         </profile>
