@@ -105,7 +105,10 @@ public final class HealthGroupCheck extends StatusCheck {
 
     @Override
     protected Optional<String> explain(InstanceStatus result) {
-        String cause = result == InstanceStatus.STARTING ? "takes more than 5 s" : "does not pass";
+        String cause =
+                result == InstanceStatus.STARTING
+                        ? "takes more than 5 s"
+                        : "does not pass within 5 s";
         String text =
                 "its health group '%s' %s. Check the group's indicators, or set %s to another group.";
         return result == InstanceStatus.UP
