@@ -109,7 +109,7 @@ public final class InitialViewWaiter {
     }
 
     /**
-     * Waits until the node has received the cluster's member list, and logs a warning if it has to
+     * Waits until the node has received the cluster's member list, and logs a message if it has to
      * return without it. It returns early if the node stops or the thread is interrupted, and never
      * blocks an event loop.
      *
@@ -177,9 +177,10 @@ public final class InitialViewWaiter {
                         ? "all services"
                         : "the service '" + TextSanitizer.of(service) + "'";
         if (node.isRunning() && warned.size() < MAX_WARNINGS && warned.add(what)) {
-            // A node that is alone may be the first one. If its seeds fail, the core warns of that.
-            boolean isFirst = isOver && node.members().size() == 1;
-            log.atLevel(isFirst ? Level.INFO : Level.WARN)
+            // The first node is alone, or is just meeting the second one. If it is alone because
+            // its seeds fail, the core warns of that.
+            boolean mayBeFirst = isOver && (node.members().size() == 1 || !isInDoubt(service));
+            log.atLevel(mayBeFirst ? Level.INFO : Level.WARN)
                     .log(
                             "A lookup of {} was answered before this node had learned the cluster from another node, so instances may be missing. {}",
                             what,
