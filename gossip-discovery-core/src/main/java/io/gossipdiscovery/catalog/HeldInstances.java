@@ -54,8 +54,7 @@ public interface HeldInstances {
      *
      * <p>An instance with which this node has lost contact may still be running, so it also stays
      * listed, as an {@linkplain CatalogEntry#isOrphan orphan}. Contact counts as lost if the
-     * instance was announced as {@link Holding#EXPIRED} or {@link Holding#UNREACHABLE}, or if its
-     * site is disconnected.
+     * instance was announced as {@link Holding#UNREACHABLE}, or if its site is disconnected.
      */
     void release(Instance.Key key);
 

@@ -23,15 +23,9 @@ public enum Holding {
     ELSEWHERE,
 
     /**
-     * The process has missed heartbeats, but its lease has not expired yet. It still gets calls.
+     * The process has missed its heartbeats, but its lease has not expired. It still gets calls.
      */
     OVERDUE,
-
-    /**
-     * The instance has sent no heartbeat for so long that its lease has expired. It is only called
-     * as a last resort.
-     */
-    EXPIRED,
 
     /**
      * The node that announces the instance cannot connect to the instance's port. The instance is

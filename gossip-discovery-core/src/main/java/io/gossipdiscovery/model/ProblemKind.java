@@ -28,8 +28,8 @@ public enum ProblemKind {
     TCP_BLOCKED,
 
     /**
-     * A bridge (a node that serves the Eureka API) is in self-preservation mode: it keeps instances
-     * that seem to have failed, because the fault may lie in its own network.
+     * A bridge (a node that serves the Eureka API) is in self-preservation mode: no lease expires,
+     * because so many heartbeats are missing that the network may be at fault.
      */
     BRIDGE_SELF_PRESERVATION,
 

@@ -108,7 +108,7 @@ final class HeldCatalog {
                     switch (held.holding()) {
                         case BESIDE -> isUnresponsive;
                         case ELSEWHERE, OVERDUE -> false;
-                        case EXPIRED, UNREACHABLE -> true;
+                        case UNREACHABLE -> true;
                     };
             return isDoubted || isOld ? MemberStatus.SUSPECT : MemberStatus.ALIVE;
         }
@@ -272,7 +272,7 @@ final class HeldCatalog {
     }
 
     /**
-     * Returns whether a member, such as a bridge, has lost contact with an instance that it
+     * Returns whether a member, such as an agent, has lost contact with an instance that it
      * announces. The instance may still be running, because the member's own network could be at
      * fault. Every node therefore keeps the instance and checks its port, even after the member
      * stops announcing it.
@@ -283,8 +283,7 @@ final class HeldCatalog {
                 site.isPresent()
                         ? stateOfLink(holder, site.get())
                                 .equals(Optional.of(SiteLink.State.DISCONNECTED))
-                        : held.holding() == Holding.EXPIRED
-                                || held.holding() == Holding.UNREACHABLE;
+                        : held.holding() == Holding.UNREACHABLE;
         return hasLostTouch && !held.isWithdrawn() && held.instance().canBeProbed();
     }
 

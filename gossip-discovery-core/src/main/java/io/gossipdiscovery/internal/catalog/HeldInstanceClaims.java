@@ -49,12 +49,12 @@ public final class HeldInstanceClaims {
     }
 
     /**
-     * Returns the instance that this node announces under the key, or empty if there is none or it
-     * has been withdrawn.
+     * Returns the instance that this node announces under the key, or empty if there is none, it
+     * has been withdrawn, or another node has changed it.
      */
-    public Optional<Instance> get(Instance.Key key) {
+    public Optional<Instance> get(Instance.Key key, MemberCatalog catalog, NodeId self) {
         return Optional.ofNullable(byKey.get(key))
-                .filter(it -> !it.isWithdrawn())
+                .filter(it -> !it.isWithdrawn() && !isOutdated(it, catalog, self))
                 .map(HeldInstance::instance);
     }
 
@@ -115,7 +115,7 @@ public final class HeldInstanceClaims {
      * if this node has already withdrawn the instance.
      */
     public boolean release(Instance.Key key) {
-        return get(key).isPresent() && remove(key);
+        return !withdrawnNanos.containsKey(key) && remove(key);
     }
 
     /**
@@ -158,12 +158,16 @@ public final class HeldInstanceClaims {
     public boolean dropOutdated(MemberCatalog catalog, NodeId self) {
         boolean isChanged = false;
         for (HeldInstance mine : announced()) {
-            HeldInstance theirs = catalog.heldByOthers(mine.key(), self);
-            if (theirs != null && theirs.claim() > mine.claim()) {
+            if (isOutdated(mine, catalog, self)) {
                 isChanged |= remove(mine.key());
             }
         }
         return isChanged;
+    }
+
+    private static boolean isOutdated(HeldInstance mine, MemberCatalog catalog, NodeId self) {
+        HeldInstance theirs = catalog.heldByOthers(mine.key(), self);
+        return theirs != null && theirs.claim() > mine.claim();
     }
 
     /**

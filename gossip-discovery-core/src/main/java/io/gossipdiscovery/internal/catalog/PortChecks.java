@@ -4,7 +4,6 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.PortStatus;
 import io.gossipdiscovery.internal.shared.TcpProbe;
 import io.gossipdiscovery.internal.shared.TcpProbe.Result;
-import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 
 import java.time.Duration;
@@ -253,19 +252,10 @@ public final class PortChecks {
             if (port.hasRefused || port.silences > 0) {
                 port.entries.forEach(it -> verdicts.put(it.instance(), PortStatus.UNREACHABLE));
             } else if (port.last == Result.ACCEPTED && !port.isDiscredited) {
-                // Do not report an instance as answering if its Eureka lease has expired. It has
-                // stopped sending heartbeats, so it is probably broken even though its port is
-                // open.
-                port.entries.stream()
-                        .filter(it -> !hasExpired(it))
-                        .forEach(it -> verdicts.put(it.instance(), PortStatus.ANSWERING));
+                port.entries.forEach(it -> verdicts.put(it.instance(), PortStatus.ANSWERING));
             }
         }
         return Collections.unmodifiableMap(verdicts);
-    }
-
-    private static boolean hasExpired(CatalogEntry entry) {
-        return entry.hold().filter(it -> it.holding() == Holding.EXPIRED).isPresent();
     }
 
     /**

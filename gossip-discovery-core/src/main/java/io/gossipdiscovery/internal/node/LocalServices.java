@@ -274,7 +274,7 @@ public final class LocalServices {
 
         @Override
         public synchronized Optional<Instance> get(Instance.Key key) {
-            return claims.get(key);
+            return claims.get(key, view.currentCatalog(), view.self());
         }
 
         @Override

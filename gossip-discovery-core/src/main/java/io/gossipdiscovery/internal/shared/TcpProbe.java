@@ -21,8 +21,7 @@ import java.util.Optional;
 /**
  * One attempt to connect to a TCP port, which sends nothing and uses no proxy. Not thread-safe.
  *
- * <p>This class blocks. Code on an event loop should open its own non-blocking connection, and use
- * {@link Result} to classify the outcome.
+ * <p>This class blocks, so it must not be used on an event loop.
  */
 public final class TcpProbe implements AutoCloseable {
     /** The default timeout of a probe. */
@@ -57,7 +56,7 @@ public final class TcpProbe implements AutoCloseable {
          * connected to itself. That can happen if nothing listens on a local port and the socket is
          * assigned the same port as its source.
          */
-        public static Result ofConnection(SocketAddress local, SocketAddress remote) {
+        static Result ofConnection(SocketAddress local, SocketAddress remote) {
             return Objects.equals(local, remote) ? REFUSED : ACCEPTED;
         }
 
@@ -65,7 +64,7 @@ public final class TcpProbe implements AutoCloseable {
          * Classifies a failed connection attempt by the type of the exception. The message is not
          * used, because it may be localized.
          */
-        public static Result ofFailure(Throwable cause) {
+        static Result ofFailure(Throwable cause) {
             if (cause instanceof SocketTimeoutException
                     || cause instanceof NoRouteToHostException
                     || cause instanceof UnknownHostException) {

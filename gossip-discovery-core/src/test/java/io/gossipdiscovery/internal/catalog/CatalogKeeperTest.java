@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** What a node does with the instances of members that it has lost. Member 1 is the node itself. */
 class CatalogKeeperTest {
@@ -167,22 +166,6 @@ class CatalogKeeperTest {
 
         assertThat(keeper.catalog().dead("orders")).hasSize(4);
         assertThat(called()).containsExactly("6", "9");
-    }
-
-    @Test
-    void clientsWhoseLeasesHaveExpiredRelieveNobody() {
-        List<HeldInstance> expired =
-                Stream.of(2, 3)
-                        .map(it -> new HeldInstance(instance(it), Holding.EXPIRED, 1, false))
-                        .toList();
-        NodeMetadata bridge =
-                new NodeMetadata(1, new TreeMap<>(), List.of(instance(9)), expired, List.of());
-        members.put(9, member(9, MemberStatus.ALIVE, List.of()).withMetadata(bridge));
-        update();
-        pass(A_WHILE);
-
-        assertThat(checks).isPositive();
-        assertThat(called()).containsExactly("9");
     }
 
     @Test

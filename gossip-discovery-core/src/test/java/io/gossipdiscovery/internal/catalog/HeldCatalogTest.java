@@ -177,7 +177,7 @@ class HeldCatalogTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ELSEWHERE, false", "OVERDUE, false", "EXPIRED, true", "UNREACHABLE, true"})
+    @CsvSource({"ELSEWHERE, false", "OVERDUE, false", "UNREACHABLE, true"})
     void aCopyThatIsReleasedInDoubtStaysAsAnOrphan(Holding holding, boolean stays) {
         set(holder(A, new HeldInstance(DB, holding, 1, false)));
         set(holder(A));

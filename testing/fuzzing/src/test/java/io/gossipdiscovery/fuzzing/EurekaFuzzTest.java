@@ -61,10 +61,7 @@ class EurekaFuzzTest {
     /** Has no port, so it is ready at once, and sends no probes. */
     private static final BridgeContext CONTEXT =
             new BridgeContext(
-                    NODE,
-                    BridgeConfig.create().withNoProbe(List.of("*")),
-                    CHANNEL.eventLoop(),
-                    new BridgeCounters());
+                    NODE, BridgeConfig.create(), CHANNEL.eventLoop(), new BridgeCounters());
 
     static Stream<byte[]> samples() {
         return Stream.of(

@@ -47,8 +47,11 @@ final class Checks {
     /** The time after a fault from which nobody is told about it any more. */
     static final Duration ALL_CLEAR = Duration.ofMinutes(5);
 
-    /** A real Eureka evicts a client after twice its lease. */
-    private static final Duration EUREKA_EVICTION = Duration.ofSeconds(180);
+    /** Eureka evicts a dead client within twice its lease and one period of its timer. */
+    private static final Duration EUREKA_EVICTION = Duration.ofSeconds(240);
+
+    /** Eureka evicts nobody while this share of its clients sends no heartbeats. */
+    private static final double SELF_PRESERVATION = 0.15;
 
     private static final Scope[] DISCOVERY = {Scope.GOSSIP, Scope.BRIDGES, Scope.LINKS};
 
@@ -106,7 +109,7 @@ final class Checks {
                 checkReports(caller, problems);
             }
         }
-        home.bridges.stream().filter(it -> it.process.isServing()).forEach(this::checkListing);
+        servingBridges().forEach(this::checkListing);
     }
 
     private void call(SimCaller caller, String service, List<Problem> problems) {
@@ -169,11 +172,6 @@ final class Checks {
         return program.reusedAt != null && !program.seenClosedBy.contains(observer);
     }
 
-    /** A bridge goes on announcing a client if the address was reused between two of its checks. */
-    private boolean isExemptForHolder(CatalogEntry entry) {
-        return entry.isHeld() && isExempt(entry.node().address().host(), entry);
-    }
-
     /** An instance has the capacity to take over the calls of one sibling, but not more. */
     private void checkLoad(SimCaller caller, Route route, Observed seen) {
         if (!hasControl
@@ -224,8 +222,10 @@ final class Checks {
         }
         Duration limit = ended.port == Result.NO_REPLY ? CRASH_REMOVAL : REMOVAL;
         return candidate.priority() != Priority.LAST_RESORT
+                && vanishedClients().stream()
+                        .filter(it -> it.program == ended)
+                        .noneMatch(this::eurekaMayKeep)
                 && hasPassed(limit, endedAt)
-                && !isExemptForHolder(candidate.instance())
                 && faults.isCalm(world.since(endedAt).plus(RECOVERY), DISCOVERY);
     }
 
@@ -253,6 +253,7 @@ final class Checks {
     private void checkReports(SimCaller caller, List<Problem> problems) {
         if (faults.isCalm(ALL_CLEAR, Scope.values())
                 && hasPassed(ALL_CLEAR, disturbedAt)
+                && !eurekaPreservesVanishedClients()
                 && !problems.isEmpty()) {
             throw world.violation(
                     "Rule 2: the system is healthy, but %s reports %s"
@@ -277,9 +278,9 @@ final class Checks {
             running.stream().filter(it -> bridge.lists(it.program)).forEach(before::add);
         }
         for (EurekaClient client : running) {
-            if (before.contains(client)
-                    && eurekaLists(client, bridge)
-                    && !bridge.lists(client.program)) {
+            if (!eurekaLists(client, bridge)) {
+                before.remove(client);
+            } else if (before.contains(client) && !bridge.lists(client.program)) {
                 throw world.violation(
                         "Rule 1: Eureka would list %s, but the bridge %s does not: %s"
                                 .formatted(
@@ -290,22 +291,42 @@ final class Checks {
         }
     }
 
-    /** Returns whether a client that nobody may probe has been evicted by all Eureka servers. */
+    /** Returns whether a Eureka server that a caller might ask has evicted a running client. */
     private boolean expiresByItsLease(Program program) {
-        List<SimBridge> serving =
-                home.bridges.stream().filter(it -> it.process.isServing()).toList();
-        return program.service().equals(SimBridge.NOT_PROBED)
-                && !serving.isEmpty()
-                && runningClients().stream()
-                        .filter(it -> it.program == program)
-                        .anyMatch(
-                                client ->
-                                        serving.stream().noneMatch(it -> eurekaLists(client, it)));
+        return runningClients().stream()
+                .filter(it -> it.program == program)
+                .anyMatch(client -> servingBridges().anyMatch(it -> !eurekaLists(client, it)));
+    }
+
+    private Stream<SimBridge> servingBridges() {
+        return home.bridges.stream().filter(it -> it.process.isServing());
+    }
+
+    /** Returns the clients that have ended without a cancellation. */
+    List<EurekaClient> vanishedClients() {
+        return home.clients.stream()
+                .filter(it -> !it.program.isRunning() && !it.isCancelled)
+                .toList();
+    }
+
+    /** A new Eureka server starts the leases that it copies from its peer again. */
+    private boolean eurekaMayKeep(EurekaClient vanished) {
+        return eurekaPreservesVanishedClients()
+                || !hasPassed(EUREKA_EVICTION, Objects.requireNonNull(vanished.program.endedAt))
+                || servingBridges().anyMatch(it -> !hasPassed(EUREKA_EVICTION, it.startedAt));
+    }
+
+    boolean eurekaPreservesVanishedClients() {
+        int vanished = vanishedClients().size();
+        return vanished > 0 && vanished >= SELF_PRESERVATION * (vanished + runningClients().size());
     }
 
     /** Returns whether a Eureka server in the place of a bridge would list a running client. */
     private boolean eurekaLists(EurekaClient client, SimBridge bridge) {
-        if (wasHeard(client, bridge, EUREKA_EVICTION)) {
+        if (wasHeard(
+                client,
+                bridge,
+                EurekaClient.LEASE.multipliedBy(client.hasOnlyRegistered ? 1 : 2))) {
             return true;
         }
         List<EurekaClient> running =
@@ -314,7 +335,7 @@ final class Checks {
                 running.stream()
                         .filter(it -> !wasHeard(it, bridge, EurekaClient.RENEWAL.multipliedBy(2)))
                         .count();
-        return missing > 1 && missing > 0.15 * running.size(); // self-preservation
+        return missing >= SELF_PRESERVATION * running.size();
     }
 
     private List<EurekaClient> runningClients() {
@@ -322,8 +343,7 @@ final class Checks {
     }
 
     private boolean wasHeard(EurekaClient client, SimBridge bridge, Duration time) {
-        Duration heardAt = client.heardAt.get(bridge);
-        return heardAt != null && !hasPassed(time, heardAt);
+        return !hasPassed(time, client.heardAt.getOrDefault(bridge, bridge.startedAt));
     }
 
     /**
@@ -360,7 +380,7 @@ final class Checks {
         List<CatalogEntry> candidates =
                 caller.route(name).candidates().stream()
                         .map(Candidate::instance)
-                        .filter(it -> !isExempt(caller.process.host, it) && !isExemptForHolder(it))
+                        .filter(it -> !isExempt(caller.process.host, it))
                         .toList();
         Set<Program> actual = new HashSet<>(programsOf(candidates));
         if (!actual.equals(expected)) {

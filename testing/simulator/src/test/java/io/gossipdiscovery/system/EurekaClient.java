@@ -2,7 +2,6 @@ package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.bridge.internal.registry.EurekaField;
 import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
-import io.gossipdiscovery.bridge.internal.registry.Lease;
 import io.gossipdiscovery.internal.shared.TcpProbe.Result;
 
 import org.jspecify.annotations.Nullable;
@@ -20,23 +19,29 @@ import java.util.Optional;
 final class EurekaClient {
     static final Duration RENEWAL = Duration.ofSeconds(30);
 
+    static final Duration LEASE = Duration.ofSeconds(90);
+
     final Program program;
+
+    /** Whether a bridge has accepted the cancellation of this client. */
+    boolean isCancelled;
 
     /**
      * When a real Eureka in the place of each bridge would have last got a heartbeat, or its copy.
      */
     final Map<SimBridge, Duration> heardAt = new HashMap<>();
 
+    /** Whether the last request was a registration, after which Eureka's lease is half as long. */
+    boolean hasOnlyRegistered;
+
     private final World world;
     private final SimSite site;
     private final EurekaRegistration registration;
 
-    /** Behind a load balancer, any bridge gets the next request, and sees no connection close. */
+    /** Behind a load balancer, any bridge gets the next request. */
     private final boolean isBehindBalancer;
 
     private @Nullable SimBridge server;
-    private Object connection = new Object();
-    private boolean isWatched;
 
     EurekaClient(World world, SimSite site, Program program, boolean isBehindBalancer) {
         this.world = world;
@@ -54,9 +59,11 @@ final class EurekaClient {
         findServer()
                 .ifPresent(
                         bridge -> {
-                            Lease lease = bridge.registry.renew(registration.key(), 1);
-                            lease = lease != null ? lease : bridge.registry.register(registration);
-                            isWatched |= bridge.monitor.heard(lease, connection);
+                            hasOnlyRegistered =
+                                    bridge.registry.renew(registration.key(), 1, "") == null;
+                            if (hasOnlyRegistered) {
+                                bridge.registry.register(registration, "");
+                            }
                             site.bridges.stream()
                                     .filter(
                                             it ->
@@ -84,38 +91,23 @@ final class EurekaClient {
                                                 == Result.ACCEPTED)
                         .toList();
         if (isBehindBalancer || server == null || !working.contains(server)) {
-            if (!isBehindBalancer) {
-                disconnect();
-            }
             server = working.isEmpty() ? null : world.pick(working);
         }
         return Optional.ofNullable(server);
     }
 
-    private void disconnect() {
-        SimBridge bridge = server;
-        Object closed = connection;
-        if (bridge != null
-                && isWatched
-                && world.firewall.pass(
-                                Firewall.Traffic.HEARTBEAT, program.host(), bridge.process.host)
-                        == Result.ACCEPTED) {
-            bridge.process.schedule(1, () -> bridge.monitor.closed(closed));
-        }
-        connection = new Object();
-        isWatched = false;
-    }
-
     /** Cancels the registration, and ends a moment later. */
     void stop() {
-        findServer().ifPresent(it -> it.registry.cancel(registration.key()));
+        findServer().ifPresent(this::cancelAt);
         end(false);
+    }
+
+    void cancelAt(SimBridge bridge) {
+        bridge.registry.cancel(registration.key());
+        isCancelled = true;
     }
 
     void end(boolean withMachine) {
         program.end(world.now(), withMachine);
-        if (!withMachine && !isBehindBalancer) {
-            disconnect();
-        }
     }
 }

@@ -20,7 +20,7 @@ final class Faults {
     enum Scope {
         /** Packets between the nodes of a site. */
         GOSSIP,
-        /** Heartbeats, probes or the bridges themselves. */
+        /** Heartbeats, the way from the bridges to their clients, or the bridges themselves. */
         BRIDGES,
         /** Polls, DNS or the link nodes themselves. */
         LINKS,
@@ -80,7 +80,7 @@ final class Faults {
         List<Supplier<Fault>> kinds =
                 new ArrayList<>(List.of(this::gossip, this::gossip, this::dns, this::errors));
         if (!running(home.bridges.stream().map(it -> it.process)).isEmpty()) {
-            kinds.addAll(List.of(this::heartbeats, this::probes, this::bridgesDown));
+            kinds.addAll(List.of(this::heartbeats, this::clientPorts, this::bridgesDown));
         }
         if (!home.linked.isEmpty()) {
             kinds.addAll(
@@ -205,7 +205,7 @@ final class Faults {
                         Result.NO_REPLY));
     }
 
-    private Fault probes() {
+    private Fault clientPorts() {
         SimBridge bridge =
                 world.pick(home.bridges.stream().filter(it -> it.process.isServing()).toList());
         Result result = dropOrReject();
@@ -219,7 +219,9 @@ final class Faults {
                         result);
 
         return other(
-                Scope.BRIDGES, "the probes of " + bridge.process + " end with " + result, repair);
+                Scope.BRIDGES,
+                "connections from " + bridge.process + " to clients end with " + result,
+                repair);
     }
 
     private Fault polls() {

@@ -292,7 +292,7 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
 
     @Override
     public Optional<Instance> get(Instance.Key key) {
-        return claims.get(key);
+        return claims.get(key, keeper.catalog(), self());
     }
 
     @Override

@@ -1,16 +1,15 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
-import io.gossipdiscovery.bridge.internal.registry.ClientPortMonitor;
 import io.gossipdiscovery.bridge.internal.registry.Registry;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
-import io.gossipdiscovery.internal.shared.TcpProbe;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.routing.Router;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** A bridge for Eureka's clients, without its HTTP server. */
 final class SimBridge {
@@ -21,31 +20,27 @@ final class SimBridge {
 
     final NodeProcess process;
     final Duration startedAt;
-    final ClientPortMonitor monitor;
     final Registry registry;
     private final Router router = Router.create();
 
     SimBridge(NodeProcess process) {
         this.process = process;
         startedAt = process.world.now();
-        monitor =
-                new ClientPortMonitor(
+        registry =
+                new Registry(
                         process,
                         new BridgeCounters(),
                         new ServicePatterns(List.of(NOT_PROBED)),
-                        process,
-                        (lease, listener) -> {
-                            process.probe(
-                                    lease.instance().host(), TcpProbe.USUAL_TIMEOUT, listener);
-                            return true;
-                        });
-        registry = monitor.registry();
+                        process.nanoTime());
         process.watch(registry::catalogChanged);
         process.every(
                 TICK_MILLIS,
                 () -> {
                     registry.tick(process.nanoTime());
-                    process.announce(ProblemKind.BRIDGE_SELF_PRESERVATION, registry.suspicion());
+                    process.announce(
+                            ProblemKind.BRIDGE_SELF_PRESERVATION,
+                            Optional.of("Heartbeats are missing.")
+                                    .filter(any -> registry.isPreserving()));
                 });
     }
 

@@ -53,11 +53,24 @@ final class SystemRun {
         for (int episodes = world.random.nextInt(1, 3); episodes > 0; episodes--) {
             runEpisode();
         }
+        if (checks.eurekaPreservesVanishedClients()) {
+            cancelVanishedClients();
+        }
         runFor(Checks.ALL_CLEAR.plus(WARM_UP));
         checks.checkHealed();
         if (!home.linked.isEmpty() && world.random.nextBoolean()) {
             removeOnPurpose();
         }
+    }
+
+    /** Ends self-preservation as the operator of a Eureka server has to. */
+    private void cancelVanishedClients() {
+        runFor(WARM_UP);
+        world.tell("an operator cancels the clients that have vanished");
+        SimBridge bridge =
+                world.pick(home.bridges.stream().filter(it -> it.process.isServing()).toList());
+        checks.vanishedClients().forEach(it -> it.cancelAt(bridge));
+        checks.disturbedAt = world.now();
     }
 
     private void runFor(Duration duration) {
@@ -78,7 +91,8 @@ final class SystemRun {
         repeat(1, 3, () -> home.startProvider(SimSite.ORDERS));
         if (world.random.nextInt(3) > 0) {
             repeat(1, 2, home::startBridge);
-            repeat(2, 10, () -> startClientSoon(SimSite.LEGACY));
+            int clients = world.pick(List.of(1, 2, 5, 10, 20));
+            repeat(clients, clients, () -> startClientSoon(SimSite.LEGACY));
             called.add(SimSite.LEGACY);
             if (world.random.nextInt(3) == 0) {
                 repeat(1, 2, () -> startClientSoon(SimBridge.NOT_PROBED));

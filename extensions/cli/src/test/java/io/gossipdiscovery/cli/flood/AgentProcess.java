@@ -72,7 +72,7 @@ final class AgentProcess implements AutoCloseable {
                 List.of(GOOD_TOKEN + " register orders*", BAD_TOKEN + " register stock*"));
         String arguments =
                 """
-            agent --bind-port 0 --seed %s --key-file key --token-file tokens --no-probe * --copy-from http://127.0.0.1:%d
+            agent --bind-port 0 --seed %s --key-file key --token-file tokens --copy-from http://127.0.0.1:%d
             --eureka 0 --consul 0 --dns 0 --prometheus 0 --site us --site-listen 0 --link eu --link-key-file link-key --export orders
             """
                         .formatted(seed, oldServer.getAddress().getPort());

@@ -240,7 +240,7 @@ class GoldenBytesTest {
         assertThat(Arrays.toString(SiteLink.State.values()))
                 .startsWith("[LINKED, CONNECTING, DISCONNECTED, EXPORT_ONLY");
         assertThat(Arrays.toString(Holding.values()))
-                .startsWith("[BESIDE, ELSEWHERE, OVERDUE, EXPIRED, UNREACHABLE");
+                .startsWith("[BESIDE, ELSEWHERE, OVERDUE, UNREACHABLE");
         assertThat(Arrays.toString(MemberStatus.values()))
                 .startsWith("[ALIVE, SUSPECT, DEAD, LEFT");
         assertThat(Arrays.toString(InstanceStatus.values()))

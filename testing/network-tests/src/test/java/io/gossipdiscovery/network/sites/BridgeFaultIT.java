@@ -20,11 +20,10 @@ import java.util.stream.IntStream;
 
 /**
  * Two agents are the Eureka bridges of 20 providers, and a member of their cluster calls these. The
- * second bridge has a network of its own, so that a firewall can reject only its probes. The faults
- * form one story, because a new bridge answers only after 40 seconds.
+ * faults form one story, because a new bridge answers only after 40 seconds.
  *
  * <p>With {@code -Dnetwork.netflix-timing=true}, the providers send a heartbeat every 30 seconds,
- * their leases last for 90 seconds, and each fault lasts for 130 seconds.
+ * their leases last for 90 seconds, and the cut lasts for 130 seconds.
  */
 @RequiresNamespaces(wires = true)
 class BridgeFaultIT {
@@ -77,16 +76,10 @@ class BridgeFaultIT {
                                     sites.hosts("dmz", FRONT),
                                     EUREKA_PORT);
             nothingIsLostWhileRejecting("eu", heartbeats, "heartbeats of many clients");
-            nothingIsLostWhileRejecting(
-                    "dmz",
-                    "tcp dport " + Wan.SERVICE_PORT,
-                    "cannot connect to most of its clients");
 
-            long killed = last.kill();
+            last.kill();
+            assertAllStayListed(Duration.ofSeconds(3L * HEARTBEAT_SECONDS));
             awaitListed(providers(FIRST_PROVIDER, LAST_PROVIDER - 1));
-            System.out.printf(
-                    "A killed provider has left all lists after %d ms%n",
-                    Duration.ofNanos(System.nanoTime() - killed).toMillis());
         } catch (AssertionError | RuntimeException e) {
             logs.forEach(System.err::println);
             throw e;

@@ -153,8 +153,9 @@ final class Company implements AutoCloseable {
     }
 
     /** Starts a real Eureka server in a process of its own, and waits until it answers. */
-    Child eurekaServer(int port) {
-        List<String> settings =
+    Child eurekaServer(int port, String... more) {
+        List<String> settings = new ArrayList<>(List.of(more));
+        settings.addAll(
                 List.of(
                         "server.port=" + port,
                         "gossip.discovery.enabled=false",
@@ -162,7 +163,7 @@ final class Company implements AutoCloseable {
                         "eureka.client.fetch-registry=false",
                         "eureka.instance.hostname=localhost", // its default peer, so it has none
                         "eureka.server.use-read-only-response-cache=false",
-                        "eureka.server.wait-time-in-ms-when-sync-empty=0");
+                        "eureka.server.wait-time-in-ms-when-sync-empty=0"));
         Child server =
                 add(Child.java("eureka", CLASS_PATH, EurekaServer.class, arguments(settings)));
         await().until(() -> !Http.get(port, "/eureka/apps").isEmpty());

@@ -1,11 +1,5 @@
 package io.gossipdiscovery.registries.eureka;
 
-import static io.gossipdiscovery.registries.eureka.Company.await;
-
-import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.model.Subscription;
-import io.gossipdiscovery.registries.clients.Child;
-import io.gossipdiscovery.registries.clients.SpringLine;
 import io.gossipdiscovery.registries.eureka.Company.Agent;
 
 import org.junit.jupiter.api.AfterEach;
@@ -17,14 +11,10 @@ import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.net.URLConnection;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
-/** Prints figures: {@code ./dev bench-eureka}. Add {@code -Dbench.kills=3} for a short run. */
+/** Prints figures: {@code ./dev bench-eureka}. */
 @Tag("bench")
 class EurekaBenchmarkTest {
     private static final int CLIENTS = 2000;
@@ -35,56 +25,6 @@ class EurekaBenchmarkTest {
     @AfterEach
     void close() {
         company.close();
-    }
-
-    /** The client has its default intervals of 30 s. The nodes share one process. */
-    @Test
-    void timeUntilTheLastOfTenNodesAvoidsAKilledClient() throws Exception {
-        List<GossipDiscovery> nodes = Stream.generate(company::node).limit(10).toList();
-        List<String> settings =
-                List.of(
-                        "eureka.client.service-url.defaultZone=" + Company.url(agent.port()),
-                        "eureka.instance.hostname=localhost");
-        List<Long> millis = new ArrayList<>();
-        for (int i = 0; i < Integer.getInteger("bench.kills", 20); i++) {
-            int port = Company.freePort();
-            Child client =
-                    company.add(
-                            SpringLine.values()[i % 3].start(
-                                    SpringLine.EUREKA, "old", port, settings));
-            await().until(() -> !Http.get(port, "/hello").isEmpty());
-            await().until(
-                            () ->
-                                    nodes.stream()
-                                            .noneMatch(
-                                                    it -> it.route("old").instances().isEmpty()));
-            List<CompletableFuture<Long>> gone =
-                    nodes.stream().map(EurekaBenchmarkTest::whenGone).toList();
-            Thread.sleep(
-                    ThreadLocalRandom.current().nextLong(2000, 3000)); // between any two probes
-            long start = System.nanoTime();
-            client.kill();
-            long last =
-                    gone.stream()
-                            .mapToLong(it -> it.orTimeout(3, TimeUnit.MINUTES).join())
-                            .max()
-                            .orElseThrow();
-            millis.add(TimeUnit.NANOSECONDS.toMillis(last - start));
-        }
-        System.out.println(
-                "killed client, last of 10 nodes, in ms: " + millis.stream().sorted().toList());
-    }
-
-    private static CompletableFuture<Long> whenGone(GossipDiscovery node) {
-        CompletableFuture<Long> gone = new CompletableFuture<>();
-        Subscription watcher =
-                node.watch(
-                        catalog -> {
-                            if (node.route("old").instances().isEmpty()) {
-                                gone.complete(System.nanoTime());
-                            }
-                        });
-        return gone.whenComplete((nanos, error) -> watcher.close());
     }
 
     /** Each client sends a heartbeat and fetches the list every 30 s. One changes each second. */

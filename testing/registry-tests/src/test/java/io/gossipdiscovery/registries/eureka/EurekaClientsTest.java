@@ -94,7 +94,25 @@ class EurekaClientsTest {
                 () -> followsAReplacement(port));
     }
 
-    /** Starts a client, kills it, starts it again, and stops it. */
+    @Test
+    void aCallerWithTheStarterAvoidsADeadClientThatIsStillListed() {
+        int running = company.answering("hello");
+        int dead = freePort();
+        String request = "POST /eureka/apps/SERVICE-0";
+        Http.send(agent.port(), request, Http.JSON, Company.registration(0, running));
+        Http.send(agent.port(), request, Http.JSON, Company.registration(100, dead));
+        awaitKnown(modern, "service-0", running, dead);
+
+        for (int call = 0; call < 20; call++) {
+            assertThat(Http.get(modern, "/call/service-0")).isEqualTo("hello");
+        }
+        for (int number : List.of(0, 100)) {
+            String id = "pod-" + number + "-7d9f8b6c5d:service-0:8080";
+            Http.send(agent.port(), "DELETE /eureka/apps/SERVICE-0/" + id, Http.JSON, "");
+        }
+    }
+
+    /** Starts a client, kills and cancels it, starts it again, and stops it. */
     private void lives(String name, int port, Supplier<Child> start, Runnable work) {
         Child first = start.get();
         awaitKnown(modern, name, port);
@@ -103,12 +121,16 @@ class EurekaClientsTest {
         work.run();
         assertThat(complaints(first)).isEmpty();
 
-        long refused = agent.bridge().counters().get("probe.refused");
         first.kill();
+        assertThat(
+                        Http.send(
+                                        agent.port(),
+                                        "DELETE /eureka/apps/" + name + "/" + idOf(name),
+                                        Http.JSON,
+                                        "")
+                                .status())
+                .isEqualTo(200);
         awaitKnown(modern, name);
-        assertThat(agent.bridge().counters())
-                .as("a probe has removed it, not the lease")
-                .containsEntry("probe.refused", refused + 1);
 
         Child second = start.get();
         awaitKnown(modern, name, port);
@@ -120,6 +142,10 @@ class EurekaClientsTest {
                 .containsEntry("http.invalid", 0L)
                 .containsEntry("http.errors", 0L)
                 .containsEntry("eureka.expired", 0L);
+    }
+
+    private String idOf(String name) {
+        return company.observer.catalog().all(name).get(0).instance().id();
     }
 
     /** The number of instances with each status stays the same, and so would Eureka's hash. */

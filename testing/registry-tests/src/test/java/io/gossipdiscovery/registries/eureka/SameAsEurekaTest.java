@@ -8,6 +8,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -27,11 +28,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import javax.xml.parsers.DocumentBuilderFactory;
 
-/** Sends the same requests to a real Eureka server and to a bridge, and compares each field. */
+/** Sends the same requests to a real Eureka server and to bridges, and compares each field. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SameAsEurekaTest {
 
@@ -59,13 +62,22 @@ class SameAsEurekaTest {
 
     private static final String ONE = "apps/ORDERS/i:1";
 
+    private static final List<String> STATUSES =
+            List.of("UP", "UP", "OUT_OF_SERVICE", "DOWN", "STARTING");
+    private static final int LONG_LEASE = 900;
+    private static final int SHORT_LEASE = 3;
+
     private final Company company = new Company();
     private final int eureka = Company.freePort();
     private final int bridge = company.firstBridge(0).port();
+    private final List<Integer> bridges = List.of(bridge, company.bridge(0).awaitReady().port());
 
     @BeforeAll
     void start() {
-        company.eurekaServer(eureka);
+        company.eurekaServer(
+                eureka,
+                "eureka.server.enable-self-preservation=false",
+                "eureka.server.eviction-interval-timer-in-ms=20");
         System.out.println("eureka.seed=" + SEED);
     }
 
@@ -128,7 +140,7 @@ class SameAsEurekaTest {
 
     @ParameterizedTest
     @MethodSource("awkwardChanges")
-    void anAwkwardRegistrationLooksTheSameInJsonAndInXml(List<String> changes) throws Exception {
+    void anAwkwardRegistrationLooksTheSameInJsonAndInXml(List<String> changes) {
         JsonObject instance = AwkwardRegistrations.apply(PLAIN, changes);
         String app = "apps/" + segment(instance, "app");
         String path = app + "/" + segment(instance, "instanceId");
@@ -154,39 +166,152 @@ class SameAsEurekaTest {
         }
     }
 
+    /**
+     * Each request goes to either bridge. After each round, some clients let their lease expire.
+     */
     @Test
-    void generatedSequencesOfRequestsHaveTheSameResults() throws Exception {
+    void generatedSequencesOfRequestsAndExpiriesHaveTheSameResults() {
         Random random = new Random(SEED);
-        List<String> statuses = List.of("UP", "UP", "OUT_OF_SERVICE", "DOWN", "STARTING");
-        List<String> requests =
-                List.of(
-                        "POST apps/ORDERS",
-                        "POST apps/ORDERS",
-                        "PUT ONE?status=%s",
-                        "PUT ONE/status?value=%s",
-                        "DELETE ONE/status",
-                        "DELETE ONE/status?value=%s",
-                        "PUT ONE/metadata?a=%s");
-        for (int round = 0; round < ROUNDS; round++) {
-            List<String> trace = new ArrayList<>();
-            try {
-                for (int step = 0; step < 10; step++) {
-                    String status = statuses.get(random.nextInt(statuses.size()));
-                    String request =
-                            requests.get(step == 0 ? 0 : random.nextInt(requests.size()))
-                                    .replace("ONE", ONE)
-                                    .formatted(status);
-                    String body =
-                            PLAIN.replace("\"UP\"", '"' + status + '"')
-                                    .replace("\"1000\"", "\"100" + step + '"');
-                    trace.add(request + " (" + status + ")");
-                    sameStatus(request, request.startsWith("POST") ? body : "", trace);
-                    sameJson(ONE, trace);
+        List<Client> clients = new ArrayList<>();
+        for (int port = 8080; port < 8083; port++) {
+            clients.add(new Client("ORDERS", port, random));
+            clients.add(new Client("STOCK", port, random));
+        }
+        // These keep the bridges out of self-preservation, even if all other clients are silent.
+        List<Client> healthy =
+                IntStream.range(0, 40).mapToObj(it -> new Client("CART", 1 + it, random)).toList();
+        try {
+            healthy.forEach(it -> it.register(LONG_LEASE));
+            for (int round = 0; round < ROUNDS / 3; round++) {
+                for (int step = 0; step < 12; step++) {
+                    clients.forEach(Client::sendAnyRequest);
+                    compare(clients);
                 }
-            } finally {
-                both("DELETE " + ONE, "", 200);
+                letLeasesExpire(clients, random);
+            }
+        } finally {
+            for (Client it : Stream.concat(clients.stream(), healthy.stream()).toList()) {
+                it.sendWithoutComparing("DELETE " + it.path);
             }
         }
+    }
+
+    private void letLeasesExpire(List<Client> clients, Random random) {
+        List<Client> running = clients.stream().filter(any -> random.nextBoolean()).toList();
+        List<Client> silent = clients.stream().filter(it -> !running.contains(it)).toList();
+        for (Client client : clients) {
+            client.register(SHORT_LEASE);
+        }
+        compare(clients);
+        silent.stream().filter(any -> random.nextBoolean()).forEach(Client::renew);
+
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(
+                        () -> {
+                            running.forEach(it -> it.sendWithoutComparing("PUT " + it.path));
+                            clients.forEach(Client::assertListedWhileEurekaListsIt);
+                            return silent.stream().allMatch(Client::isGone);
+                        });
+
+        compare(clients);
+        running.forEach(it -> it.register(LONG_LEASE));
+        compare(clients);
+    }
+
+    private void compare(List<Client> clients) {
+        for (Client client : clients) {
+            sameJson(client.path, client.trace);
+        }
+    }
+
+    /** Sends each request to Eureka and to one of the bridges. */
+    private final class Client {
+        final String app;
+        final int port;
+        final String path;
+        final Random random;
+        final List<String> trace = new ArrayList<>();
+        int dirty = 1000;
+
+        Client(String app, int port, Random source) {
+            this.app = app;
+            this.port = port;
+            path = "apps/%s/%s-%d".formatted(app, app, port);
+            random = new Random(source.nextLong());
+        }
+
+        void sendAnyRequest() {
+            String status = anyStatus();
+            switch (trace.isEmpty() ? 0 : random.nextInt(11)) {
+                case 0, 1, 2 -> register(LONG_LEASE);
+                case 3 -> renew();
+                case 4 ->
+                        send(
+                                "PUT %s?status=%s&lastDirtyTimestamp=%d"
+                                        .formatted(path, status, dirty + random.nextInt(-1, 2)),
+                                "");
+                case 5, 6 -> send("PUT " + path + "/status?value=" + status, "");
+                case 7 -> send("DELETE " + path + "/status", "");
+                case 8 -> send("DELETE " + path + "/status?value=" + status, "");
+                case 9 -> send("PUT " + path + "/metadata?a=" + status, "");
+                default -> send("DELETE " + path, "");
+            }
+        }
+
+        void register(int leaseSeconds) {
+            String status = anyStatus();
+            trace.add("registers as %s for %d s".formatted(status, leaseSeconds));
+            send(
+                    "POST apps/" + app,
+                    PLAIN.replace("8080", "" + port)
+                            .replace("i:1", app + "-" + port)
+                            .replace("ORDERS", app)
+                            .replace(": 900", ": " + leaseSeconds)
+                            .replace("\"UP\"", '"' + status + '"')
+                            .replace("\"1000\"", "\"" + ++dirty + '"'));
+        }
+
+        void renew() {
+            send("PUT " + path, "");
+        }
+
+        private String anyStatus() {
+            return STATUSES.get(random.nextInt(STATUSES.size()));
+        }
+
+        private void send(String request, String body) {
+            int index = random.nextInt(bridges.size());
+            trace.add(request + " at bridge " + index);
+            int expected = status(eureka, request, body);
+            assertThat(status(bridges.get(index), request, body))
+                    .as("%s", trace)
+                    .isEqualTo(expected);
+        }
+
+        /** Does not draw from the seeded numbers, because the number of calls varies. */
+        void sendWithoutComparing(String request) {
+            status(eureka, request, "");
+            status(bridges.get(ThreadLocalRandom.current().nextInt(bridges.size())), request, "");
+        }
+
+        void assertListedWhileEurekaListsIt() {
+            assertThat(bridges.stream().allMatch(this::isListedAt) || !isListedAt(eureka))
+                    .as("listed as long as in Eureka after %s", trace)
+                    .isTrue();
+        }
+
+        boolean isGone() {
+            return !isListedAt(eureka) && bridges.stream().noneMatch(this::isListedAt);
+        }
+
+        private boolean isListedAt(int server) {
+            return status(server, "GET " + path, "") == 200;
+        }
+    }
+
+    private static int status(int port, String request, String body) {
+        return Http.send(port, request.replace(" ", " /eureka/"), Http.JSON, body).status();
     }
 
     private static String segment(JsonObject instance, String field) {
@@ -195,21 +320,23 @@ class SameAsEurekaTest {
     }
 
     private void sameStatus(String request, String body, Object context) {
-        String full = request.replace(" ", " /eureka/");
-        assertThat(Http.send(bridge, full, Http.JSON, body).status())
+        assertThat(status(bridge, request, body))
                 .as("%s", context)
-                .isEqualTo(Http.send(eureka, full, Http.JSON, body).status());
+                .isEqualTo(status(eureka, request, body));
     }
 
-    private void sameJson(String path, Object context) throws Exception {
-        Map<String, String> expected = fields(eureka, path, Http.JSON);
-        await().atMost(Duration.ofSeconds(15))
-                .pollInterval(Duration.ofMillis(5))
-                .untilAsserted(
-                        () ->
-                                assertThat(fields(bridge, path, Http.JSON))
-                                        .as("%s", context)
-                                        .containsExactlyInAnyOrderEntriesOf(expected));
+    private void sameJson(String path, Object context) {
+        for (int port : bridges) {
+            await().atMost(Duration.ofSeconds(15))
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(5))
+                    .untilAsserted(
+                            () ->
+                                    assertThat(fields(port, path, Http.JSON))
+                                            .as("%s", context)
+                                            .containsExactlyInAnyOrderEntriesOf(
+                                                    fields(eureka, path, Http.JSON)));
+        }
     }
 
     private void both(String request, String body, int status) {
@@ -240,7 +367,11 @@ class SameAsEurekaTest {
 
     /** Returns each value by its path, without those that a bridge does not know or need. */
     private static Map<String, String> fields(int port, String path, String type) throws Exception {
-        String body = Http.send(port, "GET /eureka/" + path, type, "").body();
+        Http answer = Http.send(port, "GET /eureka/" + path, type, "");
+        if (answer.status() == 404) {
+            return Map.of();
+        }
+        String body = answer.body();
         Map<String, String> fields = new TreeMap<>();
         if (type.equals(Http.JSON)) {
             collect("", JsonParser.parseString(body), fields);

@@ -132,8 +132,8 @@ public final class BridgeConfig {
     }
 
     /**
-     * Turns off the TCP probes that check whether the instances of these services are still
-     * running.
+     * Forbids all nodes to check the ports of these services, which they do while no bridge
+     * announces the instances.
      *
      * @param services service names, in which {@code *} stands for any text
      */

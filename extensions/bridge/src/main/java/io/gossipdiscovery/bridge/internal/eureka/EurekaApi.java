@@ -11,27 +11,22 @@ import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
-import io.gossipdiscovery.bridge.internal.registry.ClientPortMonitor;
 import io.gossipdiscovery.bridge.internal.registry.ClusterRegistrations;
 import io.gossipdiscovery.bridge.internal.registry.DoubleRegistrationWarnings;
 import io.gossipdiscovery.bridge.internal.registry.EurekaField;
 import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.bridge.internal.registry.HostNameCache;
 import io.gossipdiscovery.bridge.internal.registry.InstanceQuota;
-import io.gossipdiscovery.bridge.internal.registry.Lease;
 import io.gossipdiscovery.bridge.internal.registry.Registry;
-import io.gossipdiscovery.bridge.internal.registry.SocketConnector;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
-import io.gossipdiscovery.bridge.internal.runtime.Scheduler;
 import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.Subscription;
-import io.netty.channel.Channel;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -49,6 +45,8 @@ public final class EurekaApi implements RequestHandler {
     private static final long TICK_MILLIS = 500;
     private static final String FULL =
             "It refuses further Eureka clients of %s. Move some of them to the starter, or register less metadata.";
+    private static final String PRESERVING =
+            "The heartbeats of many clients reach no bridge. Check their network, or cancel the registrations of those that have stopped.";
     private static final Response OK = Response.empty(200);
 
     private static final Logger log = BackgroundLog.getLogger(EurekaApi.class);
@@ -58,7 +56,6 @@ public final class EurekaApi implements RequestHandler {
     private final GossipDiscovery node;
     private final ReadinessTracker readiness;
     private final HostNameCache names;
-    private final ClientPortMonitor portMonitor;
     private final Registry registry;
     private final EurekaResponseCache responses;
     private final DoubleRegistrationWarnings doubleRegistrations;
@@ -68,14 +65,12 @@ public final class EurekaApi implements RequestHandler {
         this.readiness = readiness;
         node = context.node();
         names = new HostNameCache(node.self().address());
-        portMonitor =
-                new ClientPortMonitor(
+        registry =
+                new Registry(
                         ClusterNode.of(node),
                         context.counters(),
                         new ServicePatterns(context.config().noProbe()),
-                        Scheduler.of(context.loop()),
-                        new SocketConnector(context.loop(), names));
-        registry = portMonitor.registry();
+                        System.nanoTime());
         responses = new EurekaResponseCache(node, names);
         doubleRegistrations = new DoubleRegistrationWarnings(node);
     }
@@ -114,7 +109,10 @@ public final class EurekaApi implements RequestHandler {
 
     private void tick() {
         registry.tick(System.nanoTime());
-        node.held().announce(ProblemKind.BRIDGE_SELF_PRESERVATION, registry.suspicion());
+        node.held()
+                .announce(
+                        ProblemKind.BRIDGE_SELF_PRESERVATION,
+                        Optional.of(PRESERVING).filter(any -> registry.isPreserving()));
         node.held().announce(ProblemKind.BRIDGE_FULL, registry.fullParty().map(FULL::formatted));
         responses.refresh();
     }
@@ -286,7 +284,7 @@ public final class EurekaApi implements RequestHandler {
             throw new HttpStatusException(403, "This token may not register this VIP address.");
         }
         ReservedSiteNames.check(node.catalog(), registration);
-        heard(registry.register(registration), request);
+        registry.register(registration, request.party().credential());
         doubleRegistrations.check(registration);
         return Response.empty(204);
     }
@@ -296,38 +294,27 @@ public final class EurekaApi implements RequestHandler {
         if (dirty != null && !dirty.matches("\\d{0,18}")) {
             throw new HttpStatusException(400, "lastDirtyTimestamp must be a whole number.");
         }
-        Lease lease = registry.renew(key, dirty == null ? 0 : Long.parseLong("0" + dirty));
-        if (lease == null) {
+        EurekaRegistration renewed =
+                registry.renew(
+                        key,
+                        dirty == null ? 0 : Long.parseLong("0" + dirty),
+                        request.party().credential());
+        if (renewed == null) {
             return notFound();
         }
-        heard(lease, request);
         String party = request.party().name();
-        if (Party.isToken(party) && !party.equals(InstanceQuota.partyOf(lease.instance()))) {
+        if (Party.isToken(party) && !party.equals(renewed.get(EurekaField.OWNER))) {
             // The client now uses a different token. Record the new owner, so that revoking the old
             // token does not remove the registration.
-            registry.change(
-                    EurekaRegistration.unpack(lease.instance()).with(EurekaField.OWNER, party));
+            registry.change(renewed.with(EurekaField.OWNER, party));
         }
         return OK;
     }
 
-    private void heard(Lease lease, Request request) {
-        lease.setCredential(request.party().credential());
-        Channel connection = request.connection();
-        if (portMonitor.heard(lease, connection)) {
-            connection.closeFuture().addListener(done -> portMonitor.closed(connection));
-        }
-    }
-
     private Response cancel(Instance.Key key) {
-        if (registry.cancel(key)) {
-            return OK;
-        }
-        Response notFound = notRegistered(key);
-        // This bridge does not know the instance, but other nodes may still list it from before the
-        // bridge started. Tell them to remove it.
-        node.held().withdraw(key);
-        return notFound;
+        Response response = registry.find(key) == null ? notRegistered(key) : OK;
+        registry.cancel(key);
+        return response;
     }
 
     /**
@@ -350,15 +337,18 @@ public final class EurekaApi implements RequestHandler {
         // case, only the instance's own Eureka client may change the status here, because the
         // instance then updates its gossip status too. That client is recognized by the
         // lastDirtyTimestamp parameter, which other callers do not send.
-        if (registry.findMember(key) != null && request.parameter("lastDirtyTimestamp") == null) {
+        if (registry.isMember(key) && request.parameter("lastDirtyTimestamp") == null) {
             throw belongsToMember();
         }
         // As in Eureka, setting the status that an instance already has creates no override.
-        if (isSet
-                ? status != known.instance().status()
-                : known.override() != InstanceStatus.UNKNOWN) {
-            registry.change(known.withStatus(status, isSet ? status : InstanceStatus.UNKNOWN));
-        }
+        boolean changes =
+                isSet
+                        ? status != known.instance().status()
+                        : known.override() != InstanceStatus.UNKNOWN;
+        registry.change(
+                changes
+                        ? known.withStatus(status, isSet ? status : InstanceStatus.UNKNOWN)
+                        : known);
         return OK;
     }
 
@@ -367,7 +357,7 @@ public final class EurekaApi implements RequestHandler {
         if (known == null) {
             return notRegistered(key);
         }
-        if (registry.findMember(key) != null) {
+        if (registry.isMember(key)) {
             throw belongsToMember();
         }
         Map<String, String> more = new HashMap<>();

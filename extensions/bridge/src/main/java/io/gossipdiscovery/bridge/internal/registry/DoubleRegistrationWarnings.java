@@ -29,11 +29,11 @@ public final class DoubleRegistrationWarnings {
 
     private static final Logger log = BackgroundLog.getLogger(DoubleRegistrationWarnings.class);
 
-    private final ClusterRegistrations cluster;
+    private final MemberClients members;
     private final Set<String> logged = new HashSet<>();
 
     public DoubleRegistrationWarnings(GossipDiscovery node) {
-        cluster = new ClusterRegistrations(ClusterNode.of(node));
+        members = new MemberClients(ClusterNode.of(node));
     }
 
     /**
@@ -42,8 +42,10 @@ public final class DoubleRegistrationWarnings {
      * registration lacks. Each distinct warning is logged once per service.
      */
     public void check(EurekaRegistration client) {
-        Instance member = cluster.memberInstanceOf(new Lease(client, client.instance()));
-        List<String> missing = member == null ? List.of() : missing(client, member);
+        List<String> missing =
+                members.memberInstanceOf(client.pack())
+                        .map(member -> missing(client, member))
+                        .orElse(List.of());
         String service = client.instance().service();
         if (!missing.isEmpty() && logged.size() < MAX_WARNINGS && logged.add(service + missing)) {
             log.warn(

@@ -64,7 +64,7 @@ public final class HostNameCache implements AutoCloseable {
      * not block.
      */
     public @Nullable InetAddress address(String host) {
-        InetAddress literal = literal(host);
+        InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host);
         if (literal != null) {
             return literal;
         }
@@ -76,11 +76,6 @@ public final class HostNameCache implements AutoCloseable {
             threads.execute(() -> lookUp(host, name));
         }
         return name.address;
-    }
-
-    /** Returns the address if the text is an IP address, or else null. */
-    static @Nullable InetAddress literal(String text) {
-        return NetUtil.createInetAddressFromIpAddressString(text);
     }
 
     /** Returns a counter that increases whenever a host name resolves to a new address. */

@@ -24,11 +24,8 @@ final class LeaseClock {
         lastNanos = nowNanos;
     }
 
-    /**
-     * Returns the whole seconds that have elapsed on this clock, which excludes the time during
-     * which it was stopped.
-     */
-    long seconds() {
-        return TimeUnit.NANOSECONDS.toSeconds(elapsedNanos);
+    /** Returns the time for which this clock has run. */
+    long millis() {
+        return TimeUnit.NANOSECONDS.toMillis(elapsedNanos);
     }
 }

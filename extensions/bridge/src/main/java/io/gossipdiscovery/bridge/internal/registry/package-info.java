@@ -1,4 +1,4 @@
-/** The instances that clients have registered: their leases, and the probes of their ports. */
+/** The registrations and leases of Eureka's clients. */
 @NullMarked
 package io.gossipdiscovery.bridge.internal.registry;
 

@@ -23,15 +23,6 @@ public final class BridgeCounters {
          * Registrations in which an IP address or a URL was replaced, because it was not allowed.
          */
         EUREKA_REWRITTEN,
-        /** Instances that were marked unreachable because their port refused connections. */
-        PROBE_REFUSED,
-        /** Instances that were marked unreachable because connections to their port timed out. */
-        PROBE_SILENT,
-        /**
-         * Port probes that the bridge could not start, for example because it had run out of file
-         * descriptors.
-         */
-        PROBE_ERRORS,
         /** Requests that got an answer. */
         HTTP_REQUESTS,
         /** Requests that were malformed or not supported. */

@@ -33,8 +33,6 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,8 +47,7 @@ import javax.xml.xpath.XPathFactory;
 
 /** Bridges with real nodes and real ports. */
 class EurekaApiTest {
-    private static final BridgeConfig PROBING = BridgeConfig.create().withPort(Api.EUREKA, "0");
-    private static final BridgeConfig CONFIG = PROBING.withNoProbe(List.of("*"));
+    private static final BridgeConfig CONFIG = BridgeConfig.create().withPort(Api.EUREKA, "0");
     private static final JsonObject ONE = spring("orders", "one", "shop.example", 8080);
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
@@ -178,6 +175,7 @@ class EurekaApiTest {
                 "\"metadata\":{\"colour\":\"red\",\"management.port\":\"8080\"}");
         assertThat(send(bridge, "GET apps/delta", "").body()).contains("MODIFIED");
 
+        assertThat(status(bridge, "DELETE apps/ORDERS/one")).isEqualTo(200);
         send(bridge, "POST apps/ORDERS", body(spring("orders", "successor", "shop.example", 8080)));
         await().untilAsserted(
                         () ->
@@ -347,29 +345,6 @@ class EurekaApiTest {
         assertThat(status(bridge, "PUT apps/ORDERS/twin/metadata?a=b")).isEqualTo(403);
         assertThat(status(bridge, "PUT apps/ORDERS/twin/status?value=DOWN&lastDirtyTimestamp=1"))
                 .isEqualTo(200);
-    }
-
-    @Test
-    void aClientIsGoneWhenItsPortRefusesAndReturnsWhenItAccepts() throws IOException {
-        Bridge bridge = ready(PROBING);
-        int port;
-        try (ServerSocket server = new ServerSocket(0, 50, LOOPBACK)) {
-            port = server.getLocalPort();
-            JsonObject json = spring("orders", "one", "localhost", port);
-            json.addProperty("ipAddr", "localhost");
-            send(bridge, "POST apps/ORDERS", body(json));
-            try (Socket probe = server.accept()) {
-                assertThat(probe.getInputStream().read()).as("a probe only closes").isEqualTo(-1);
-            }
-            awaitIds(node, "orders", "one");
-        }
-        awaitIds(node, "orders");
-        assertThat(bridge.counters()).containsEntry("probe.refused", 1L);
-        try (ServerSocket server = new ServerSocket(port, 50, LOOPBACK)) {
-            assertThat(status(bridge, "PUT apps/ORDERS/one")).isEqualTo(200);
-            server.accept().close();
-            awaitIds(node, "orders", "one");
-        }
     }
 
     @Test

@@ -59,10 +59,7 @@ class EurekaSitesTest {
         bridge =
                 Bridge.start(
                         served.node,
-                        BridgeConfig.create()
-                                .withPort(Api.EUREKA, "0")
-                                .withNoProbe(List.of("*"))
-                                .withCopyFrom(List.of(old)));
+                        BridgeConfig.create().withPort(Api.EUREKA, "0").withCopyFrom(List.of(old)));
         await().atMost(Duration.ofSeconds(30)).until(bridge::isReady);
     }
 

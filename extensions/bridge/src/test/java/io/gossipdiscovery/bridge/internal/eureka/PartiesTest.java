@@ -52,10 +52,7 @@ class PartiesTest {
         bridge =
                 Bridge.start(
                         node,
-                        BridgeConfig.create()
-                                .withPort(Api.EUREKA, "0")
-                                .withTokenFile(tokens)
-                                .withNoProbe(List.of("*")));
+                        BridgeConfig.create().withPort(Api.EUREKA, "0").withTokenFile(tokens));
         await().until(() -> !node.diagnostics().isJoining());
     }
 

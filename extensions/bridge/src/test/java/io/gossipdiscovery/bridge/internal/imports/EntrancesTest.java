@@ -122,7 +122,7 @@ class EntrancesTest {
             assertThat(succeeds(() -> node.held().hold(it, Holding.ELSEWHERE)))
                     .as("hold %s", it)
                     .isEqualTo(isAllowed);
-            assertThat(succeeds(() -> registry(node).register(EurekaRegistration.unpack(it))))
+            assertThat(succeeds(() -> registry(node).register(EurekaRegistration.unpack(it), "")))
                     .as("bridge %s", it)
                     .isEqualTo(isAllowed);
         }
@@ -148,7 +148,7 @@ class EntrancesTest {
             sent = sent.with(field, url);
         }
 
-        registry(node).register(sent);
+        registry(node).register(sent, "");
 
         EurekaRegistration listed =
                 EurekaRegistration.unpack(node.held().get(sent.key()).orElseThrow());
@@ -156,8 +156,7 @@ class EntrancesTest {
     }
 
     private static Registry registry(GossipDiscovery node) {
-        return new Registry(
-                ClusterNode.of(node), new BridgeCounters(), ServicePatterns.NONE, lease -> {}, 0);
+        return new Registry(ClusterNode.of(node), new BridgeCounters(), ServicePatterns.NONE, 0);
     }
 
     private static boolean succeeds(Runnable entrance) {

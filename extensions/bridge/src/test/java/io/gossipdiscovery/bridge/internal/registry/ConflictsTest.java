@@ -30,12 +30,7 @@ class ConflictsTest {
     private final Nodes nodes = new Nodes();
     private final GossipDiscovery node = nodes.start();
     private final Registry registry =
-            new Registry(
-                    ClusterNode.of(node),
-                    new BridgeCounters(),
-                    ServicePatterns.NONE,
-                    lease -> {},
-                    0);
+            new Registry(ClusterNode.of(node), new BridgeCounters(), ServicePatterns.NONE, 0);
 
     @AfterEach
     void close() {
@@ -44,16 +39,16 @@ class ConflictsTest {
 
     @Test
     void aRegistrationThatArrivesLateChangesNothing() {
-        registry.register(NEW);
+        registry.register(NEW, "");
 
-        registry.register(OLD);
+        registry.register(OLD, "");
 
         assertThat(node.held().all()).containsExactly(NEW.pack());
     }
 
     @Test
     void theNewerRegistrationReturnsAfterASlowBridgeHasAnnouncedAnOlderOne() {
-        registry.register(NEW);
+        registry.register(NEW, "");
         GossipDiscovery slow = nodes.start();
         await().until(() -> Nodes.instances(slow, "orders"), List.of(NEW.pack())::equals);
         slow.held().hold(OLD.pack(), Holding.ELSEWHERE);
@@ -72,8 +67,8 @@ class ConflictsTest {
         }
         await().until(() -> Nodes.instances(node, "orders").size() == 2048);
 
-        assertThatThrownBy(() -> registry.register(NEW)).hasMessageContaining("is full");
-        assertThat(registry.renew(new Instance.Key("orders", "other-7"), 0)).isNotNull();
+        assertThatThrownBy(() -> registry.register(NEW, "")).hasMessageContaining("is full");
+        assertThat(registry.renew(new Instance.Key("orders", "other-7"), 0, "")).isNotNull();
     }
 
     @Test

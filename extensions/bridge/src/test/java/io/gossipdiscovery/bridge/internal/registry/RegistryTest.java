@@ -2,9 +2,6 @@ package io.gossipdiscovery.bridge.internal.registry;
 
 import static io.gossipdiscovery.bridge.internal.registry.Nodes.await;
 import static io.gossipdiscovery.bridge.internal.registry.Nodes.awaitIds;
-import static io.gossipdiscovery.internal.shared.TcpProbe.Result.ACCEPTED;
-import static io.gossipdiscovery.internal.shared.TcpProbe.Result.NO_REPLY;
-import static io.gossipdiscovery.internal.shared.TcpProbe.Result.REFUSED;
 import static io.gossipdiscovery.model.InstanceStatus.DOWN;
 import static io.gossipdiscovery.model.InstanceStatus.OUT_OF_SERVICE;
 import static io.gossipdiscovery.model.InstanceStatus.UNKNOWN;
@@ -21,17 +18,17 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.MemberStatus;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The rules of leases, with real nodes and with the time and the probes as arguments. */
+/** The rules of leases, with real nodes and with the time as an argument. */
 class RegistryTest {
     private static final EurekaRegistration ONE = client("one", 8080);
     private static final Instance.Key KEY = ONE.key();
@@ -42,14 +39,8 @@ class RegistryTest {
     /** The registry of one bridge. */
     private final class Side {
         final GossipDiscovery node = nodes.start();
-        final List<Lease> probed = new ArrayList<>();
         final Registry registry =
-                new Registry(
-                        ClusterNode.of(node),
-                        new BridgeCounters(),
-                        ServicePatterns.NONE,
-                        probed::add,
-                        0);
+                new Registry(ClusterNode.of(node), new BridgeCounters(), ServicePatterns.NONE, 0);
         long nanos;
 
         void pass(int seconds) {
@@ -69,24 +60,32 @@ class RegistryTest {
                                                                     && it.holding() == holding));
         }
 
-        void awaitLastResort() {
+        void awaitOverdue(long count) {
             await().until(
                             () ->
                                     node.catalog().all("orders").stream()
-                                            .anyMatch(it -> it.status() == MemberStatus.SUSPECT));
+                                            .map(it -> it.hold().orElseThrow().holding())
+                                            .filter(Holding.OVERDUE::equals)
+                                            .count(),
+                            it -> it == count);
         }
 
-        void awaitDoubtOfAnother() {
-            await().until(
-                            () ->
-                                    node.members().stream()
-                                            .skip(1)
-                                            .flatMap(it -> it.held().stream())
-                                            .anyMatch(it -> it.holding() == Holding.UNREACHABLE));
+        /** Registers clients that stay healthy, because their leases last for an hour. */
+        void registerHealthy(int count) {
+            for (int i = 0; i < count; i++) {
+                Instance healthy = Instance.of("stock", "stock-" + i, "stock.example", 1 + i);
+                registry.register(
+                        EurekaRegistration.unpack(healthy).with(EurekaField.LEASE_SECONDS, "3600"),
+                        "");
+            }
+            await().until(() -> node.catalog().all("stock").size() == count);
         }
 
         List<String> held() {
-            return node.held().all().stream().map(Instance::id).toList();
+            return node.held().all().stream()
+                    .filter(it -> it.service().equals("orders"))
+                    .map(Instance::id)
+                    .toList();
         }
 
         void awaitListed(EurekaRegistration registration) {
@@ -125,7 +124,7 @@ class RegistryTest {
 
     /** Returns a second bridge, after the first one has registered a client. */
     private Side second() {
-        a.registry.register(ONE);
+        a.registry.register(ONE, "");
         Side b = new Side();
         b.awaitListed(ONE);
         return b;
@@ -136,61 +135,81 @@ class RegistryTest {
         nodes.close();
     }
 
-    @Test
-    void theLeaseOfAClientThatCannotBeProbedEndsWithoutHeartbeats() {
-        a.registry.register(ONE.with(EurekaField.LEASE_SECONDS, "10"));
-        a.pass(10);
-        assertThat(a.registry.renew(KEY, 100)).isNotNull();
-        a.pass(20);
-        assertThat(a.held()).containsExactly("one");
-        a.pass(2);
-        a.awaitLastResort();
-        a.pass(3);
+    @ParameterizedTest
+    @CsvSource({"false, 120", "true, 210"})
+    void aLeaseExpiresWithoutHeartbeats(boolean isRenewed, int seconds) {
+        a.registerHealthy(6);
+        a.registry.register(ONE, "");
+        if (isRenewed) {
+            a.registry.renew(KEY, 100, "");
+        }
+        a.pass(91);
+        a.awaitOverdue(1);
 
-        assertThat(a.held()).isEmpty();
-        assertThat(a.registry.renew(KEY, 100)).isNull();
+        a.pass(seconds - 91);
+        assertThat(a.held()).containsExactly("one");
+        assertThat(a.registry.isPreserving()).isFalse();
+
+        a.pass(1);
+        awaitIds(a.node, "orders");
+        assertThat(a.registry.renew(KEY, 100, "")).isNull();
     }
 
-    @Test
-    void aClientWhosePortAcceptsOnlyBecomesALastResortWithoutHeartbeats() {
-        a.registry.probed(a.registry.register(ONE), ACCEPTED, 0);
+    @ParameterizedTest
+    @CsvSource({"1, 0", "1, 1", "1, 4", "3, 17", "20, 0"})
+    void ifManyClientsAreOverdueNoneExpires(int silent, int healthy) {
+        a.registerHealthy(healthy);
+        for (int i = 0; i < silent; i++) {
+            a.registry.register(client("silent-" + i, 8080 + i), "");
+        }
+        a.pass(91);
+        a.awaitOverdue(silent);
 
-        a.pass(180);
-        a.awaitHolding(Holding.OVERDUE);
-        a.pass(2);
-        a.awaitLastResort();
-        a.pass(3600);
+        a.pass(3000);
 
-        assertThat(a.held()).containsExactly("one");
-        assertThat(a.registry.suspicion()).isEmpty();
-    }
-
-    @Test
-    void ifManyLeasesExpireTogetherNoneEndsAndTheBridgeSaysSo() {
-        a.registry.register(ONE);
-        a.registry.register(client("two", 8081));
-
-        a.pass(70);
-        await().until(
-                        () ->
-                                a.node.catalog().all("orders").stream()
-                                                .filter(
-                                                        it ->
-                                                                it.hold().orElseThrow().holding()
-                                                                        == Holding.OVERDUE)
-                                                .count()
-                                        == 2);
-        a.pass(3600);
-        a.awaitHolding(Holding.OVERDUE);
-
-        assertThat(a.node.route("orders").instances()).hasSize(2);
+        assertThat(a.held()).hasSize(silent);
         assertThat(a.node.route("orders").isFallback()).isFalse();
-        assertThat(a.registry.suspicion()).get().asString().contains("heartbeats");
+        assertThat(a.registry.isPreserving()).isTrue();
+    }
+
+    @Test
+    void selfPreservationDoesNotKeepAClientWhoseAddressIsInUseAgain() {
+        a.registry.register(ONE, "");
+        a.pass(15);
+        a.registry.register(
+                EurekaRegistration.unpack(Instance.of("stock", "two", "shop.example", 8080))
+                        .with(EurekaField.LEASE_SECONDS, "3600"),
+                "");
+        awaitIds(a.node, "stock", "two");
+        a.pass(76);
+        a.awaitOverdue(1);
+
+        a.pass(30);
+
+        awaitIds(a.node, "orders");
+    }
+
+    @Test
+    void afterSelfPreservationTheOtherClientsHaveTimeForTheirNextHeartbeat() {
+        a.registerHealthy(8);
+        EurekaRegistration two = client("two", 8081);
+        a.registry.register(ONE, "");
+        a.registry.register(two, "");
+        a.pass(91);
+        a.awaitOverdue(2);
+        a.pass(1000);
+
+        a.registry.renew(two.key(), 100, "");
+        a.awaitOverdue(1);
+        a.pass(90);
+
+        assertThat(a.registry.isPreserving()).isFalse();
+        assertThat(a.held()).containsExactly("one", "two");
     }
 
     @Test
     void aPauseAndIsolationDoNotCount() {
-        a.registry.register(ONE);
+        a.registry.register(ONE, "");
         a.nanos += Duration.ofHours(1).toNanos();
         a.pass(89);
         assertThat(a.held()).containsExactly("one");
@@ -198,24 +217,26 @@ class RegistryTest {
         LeaseClock clock = new LeaseClock(0);
         clock.tick(1_000_000_000L, true);
         clock.tick(2_000_000_000L, false);
-        assertThat(clock.seconds()).isEqualTo(1);
+        assertThat(clock.millis()).isEqualTo(1000);
     }
 
     @Test
     void aClientWithANewerStateMustRegisterAgain() {
-        a.registry.register(ONE);
-        assertThat(a.registry.renew(KEY, 99)).isNotNull();
-        assertThat(a.registry.renew(KEY, 101)).isNull();
-        a.registry.register(ONE.with(EurekaField.DIRTY, "0"));
-        assertThat(a.registry.renew(KEY, 101)).as("it has registered without a time").isNotNull();
+        a.registry.register(ONE, "");
+        assertThat(a.registry.renew(KEY, 99, "")).isNotNull();
+        assertThat(a.registry.renew(KEY, 101, "")).isNull();
+        a.registry.register(ONE.with(EurekaField.DIRTY, "0"), "");
+        assertThat(a.registry.renew(KEY, 101, ""))
+                .as("it has registered without a time")
+                .isNotNull();
     }
 
     @Test
     void aClientThatChangesItsBridgeOutlivesTheLeaseAtTheFirst() {
         Side b = second();
-        assertThat(b.registry.renew(KEY, 100)).isNotNull();
+        assertThat(b.registry.renew(KEY, 100, "")).isNotNull();
         a.awaitCopiesOfOthers(1);
-        a.pass(70);
+        a.pass(91);
         await().until(() -> a.node.catalog().all("orders").get(0).node().equals(b.node.self()));
         a.pass(3600);
         a.awaitHolding(Holding.OVERDUE);
@@ -227,7 +248,7 @@ class RegistryTest {
 
     @Test
     void aBridgeTakesOverOnlyTheClientsOfEurekaAndGivesThemTime() {
-        a.registry.register(ONE.with(EurekaField.LEASE_SECONDS, "5"));
+        a.registry.register(ONE.with(EurekaField.LEASE_SECONDS, "5"), "");
         a.node.held().hold(Instance.of("orders", "other", "10.0.0.8", 80), Holding.ELSEWHERE);
         Side b = new Side();
         awaitIds(b.node, "orders", "one", "other");
@@ -237,29 +258,63 @@ class RegistryTest {
                                 b.node.catalog().all("orders").stream()
                                         .allMatch(CatalogEntry::isOrphan));
         b.registry.catalogChanged();
-        b.pass(95);
+        b.pass(90);
+
         assertThat(b.held()).containsExactly("one");
-        b.pass(2);
-        b.awaitHolding(Holding.EXPIRED);
+        b.awaitHolding(Holding.ELSEWHERE);
     }
 
     @Test
-    void leasesStartAfreshWhenAnotherBridgeEnds() {
+    void aClientHasTimeToReturnIfItsOtherBridgeEnds() {
         Side b = second();
-        b.registry.renew(KEY, 100);
-        b.pass(89);
+        b.registerHealthy(6);
+        b.registry.renew(KEY, 100, "");
+        b.pass(91);
+        b.awaitHolding(Holding.OVERDUE);
+        b.pass(1000);
+
         a.leave();
+        b.awaitOverdue(1);
+
         b.awaitCopiesOfOthers(0);
-        b.pass(89);
+        b.pass(211);
         assertThat(b.held()).containsExactly("one");
+        b.pass(1);
+        assertThat(b.held()).isEmpty();
     }
 
     @Test
     void aCancelAtAnyBridgeEndsAllCopies() {
         Side b = second();
-        assertThat(b.registry.cancel(KEY)).isTrue();
+        b.registry.cancel(KEY);
+        assertThat(b.registry.find(KEY)).isNull();
         await().until(a::held, List::isEmpty);
-        assertThat(a.registry.renew(KEY, 100)).isNull();
+        assertThat(a.registry.renew(KEY, 100, "")).isNull();
+    }
+
+    @Test
+    void aCancelEndsTheOverrideAtAllBridges() {
+        Side b = second();
+        EurekaRegistration out = ONE.withStatus(OUT_OF_SERVICE, OUT_OF_SERVICE);
+        a.registry.change(out);
+        b.awaitListed(out);
+
+        b.registry.cancel(KEY);
+        awaitIds(a.node, "orders");
+        a.registry.register(ONE, "");
+
+        b.awaitListed(ONE);
+    }
+
+    @Test
+    void aMemberCountsTowardsTheQuotaAlthoughItsLeaseIsHidden() {
+        a.node.register(Instance.of("orders", "own", "10.0.0.7", 8080));
+        for (int i = 0; i < 2048; i++) {
+            a.registry.register(client("twin-" + i, 8080), "");
+        }
+
+        assertThatThrownBy(() -> a.registry.register(ONE, "")).hasMessageContaining("is full");
+        assertThat(a.held()).isEmpty();
     }
 
     @Test
@@ -268,145 +323,55 @@ class RegistryTest {
         EurekaRegistration out = ONE.withStatus(OUT_OF_SERVICE, OUT_OF_SERVICE);
         b.registry.change(out);
         await().until(a::held, List::isEmpty);
-        a.registry.renew(KEY, 100);
+        a.registry.renew(KEY, 100, "");
         assertThat(a.registry.find(KEY)).isEqualTo(out);
-        a.registry.register(ONE.withStatus(DOWN, UNKNOWN));
+        a.registry.register(ONE.withStatus(DOWN, UNKNOWN), "");
         assertThat(a.registry.find(KEY)).isEqualTo(ONE.withStatus(DOWN, OUT_OF_SERVICE));
         await().until(b::held, List::isEmpty);
-        b.registry.register(ONE);
+        b.registry.register(ONE, "");
         assertThat(b.registry.find(KEY)).isEqualTo(out);
     }
 
     @Test
-    void afterAPartitionTheClientsNextHeartbeatMendsAStaleCopy() {
+    void afterAPartitionTheNewerRegistrationReplacesAStaleCopy() {
         Side b = second();
         EurekaRegistration latest = ONE.with(EurekaField.DIRTY, "200");
-        b.registry.register(latest);
+        b.registry.register(latest, "");
         a.awaitListed(latest);
         a.node.held().hold(ONE.pack(), Holding.ELSEWHERE); // the stale side has the higher claim
         b.awaitListed(ONE);
         await().until(b::held, List::isEmpty);
-        b.registry.renew(KEY, 200); // the client need not register again
+        b.registry.catalogChanged();
         a.awaitListed(latest);
         b.awaitListed(latest);
-        assertThat(b.registry.renew(KEY, 200)).isNotNull();
-    }
-
-    @Test
-    void aBridgeDoesNotTakeAwayWhatAnotherOneReaches() {
-        Side b = second();
-        Lease lease = a.registry.renew(KEY, 100);
-        List.of(ACCEPTED, REFUSED).forEach(it -> a.registry.probed(lease, it, 0));
-        b.awaitLastResort();
-        b.awaitDoubtOfAnother();
-
-        b.registry.catalogChanged();
-        assertThat(b.held()).as("before its own probe").isEmpty();
-        b.registry.probed(b.probed.get(0), ACCEPTED, 0);
-        a.pass(3);
-
-        assertThat(a.held()).isEmpty();
-        await().until(
-                        () ->
-                                a.node.catalog().all("orders").stream()
-                                        .anyMatch(it -> it.node().equals(b.node.self())));
-        assertThat(Nodes.ids(a.node, "orders")).containsExactly("one");
-    }
-
-    @Test
-    void aBridgeThatHasNeverReachedAClientFollowsOneThatHas() {
-        Side b = second();
-        Lease blind = b.registry.renew(KEY, 100);
-        Lease lease = a.registry.renew(KEY, 100);
-        List.of(ACCEPTED, REFUSED).forEach(it -> a.registry.probed(lease, it, 0));
-        b.awaitDoubtOfAnother();
-
-        b.registry.probed(blind, NO_REPLY, 0);
-
-        a.awaitLastResort();
-    }
-
-    @Test
-    void mostPortsFailingRemovesNothing() {
-        List<Lease> leases =
-                List.of(
-                        a.registry.register(ONE),
-                        a.registry.register(client("two", 8080).with(EurekaField.IP, "10.0.0.8")));
-        for (var result : List.of(ACCEPTED, NO_REPLY, NO_REPLY, NO_REPLY, NO_REPLY)) {
-            leases.forEach(lease -> a.registry.probed(lease, result, 0));
-            a.pass(1);
-        }
-        assertThat(a.held()).containsExactly("one", "two");
-        assertThat(a.registry.suspicion()).get().asString().contains("cannot connect");
-    }
-
-    @Test
-    void aHeartbeatRefutesARefusalAndKeepsTheOverride() {
-        Lease lease = a.registry.register(ONE);
-        a.registry.change(ONE.withStatus(OUT_OF_SERVICE, OUT_OF_SERVICE));
-        List.of(ACCEPTED, REFUSED).forEach(it -> a.registry.probed(lease, it, 0));
-        a.pass(3);
-        assertThat(a.held()).isEmpty();
-
-        assertThat(a.registry.register(ONE.with(EurekaField.DIRTY, "200"))).isSameAs(lease);
-        a.registry.probed(lease, REFUSED, 0);
-        a.pass(10);
-
-        a.awaitHolding(Holding.ELSEWHERE);
-        assertThat(a.node.held().all())
-                .extracting(Instance::status)
-                .containsExactly(OUT_OF_SERVICE);
-    }
-
-    @Test
-    void theProbeOfAnOldAddressDoesNotRemoveTheNewProcess() {
-        Side b = second();
-        Lease old = a.registry.renew(KEY, 100);
-        a.registry.probed(old, ACCEPTED, 0);
-        b.registry.register(client("one", 9090));
-        a.awaitListed(client("one", 9090));
-        a.registry.probed(old, REFUSED, 0);
-        assertThat(old.isEnded).isTrue();
-        b.awaitCopiesOfOthers(0);
-        assertThat(Nodes.ids(b.node, "orders")).containsExactly("one");
-    }
-
-    @Test
-    void aNewIdAtTheSameAddressReplacesTheOldOneUnlessThatComesBack() {
-        Side b = second();
-        b.registry.register(client("two", 8080));
-        awaitIds(b.node, "orders", "two");
-        b.registry.register(ONE);
-        b.registry.register(client("two", 8080));
-        b.registry.register(client("behind-a-proxy", 8080).with(EurekaField.IP, "10.0.0.8"));
-        assertThat(b.held()).containsExactly("behind-a-proxy", "one", "two");
+        assertThat(b.registry.renew(KEY, 200, "")).isNotNull();
     }
 
     @Test
     void aMemberWithEurekasClientIsListedOnceAlsoWhileItStops() {
         EurekaRegistration both = withGossipId("7");
-        a.registry.register(both);
+        a.registry.register(both, "");
         Instance own =
                 Instance.of("orders", "own", "10.9.9.9", 80).withMetadata(Map.of("gossip-id", "7"));
         a.node.register(own);
         awaitIds(a.node, "orders", "own", "one");
         a.registry.catalogChanged();
         a.pass(60);
-        assertThat(a.registry.renew(KEY, 100)).isNotNull();
+        assertThat(a.registry.renew(KEY, 100, "")).isNotNull();
         a.node.deregister(own);
         awaitIds(a.node, "orders");
         a.pass(29);
-        a.registry.register(both);
+        a.registry.register(both, "");
         assertThat(a.held()).isEmpty();
 
         await().until(() -> !NodeAccess.inspect(a.node).endedInstances().isEmpty());
         a.registry.cancel(KEY);
-        a.registry.register(both);
+        a.registry.register(both, "");
         assertThat(a.held()).as("at a bridge that has no lease for it").isEmpty();
 
         a.pass(31);
         assertThat(a.held()).as("it may have been killed").isEmpty();
-        a.registry.renew(KEY, 100);
+        a.registry.renew(KEY, 100, "");
         assertThat(a.held()).as("it runs on without gossip").containsExactly("one");
     }
 
@@ -415,11 +380,11 @@ class RegistryTest {
         Instance own = Instance.of("orders", "own", "10.0.0.7", 8080);
         a.node.register(own);
         awaitIds(a.node, "orders", "own");
-        a.registry.register(withGossipId("7"));
+        a.registry.register(withGossipId("7"), "");
         assertThat(a.held()).isEmpty();
         a.node.deregister(own);
         awaitIds(a.node, "orders");
-        a.registry.register(ONE);
+        a.registry.register(ONE, "");
         assertThat(a.held()).containsExactly("one");
     }
 
@@ -432,7 +397,7 @@ class RegistryTest {
         a.pass(89);
         assertThat(a.held()).containsExactly("one");
 
-        a.registry.register(ONE.with(EurekaField.DIRTY, "200").withStatus(DOWN, UNKNOWN));
+        a.registry.register(ONE.with(EurekaField.DIRTY, "200").withStatus(DOWN, UNKNOWN), "");
         a.registry.copy(listed, null);
         a.registry.endCopy(KEY);
         assertThat(a.node.held().all()).extracting(Instance::status).containsExactly(DOWN);
@@ -448,17 +413,6 @@ class RegistryTest {
     }
 
     @Test
-    void theListOfAnOldServerDoesNotBringBackAClientWhosePortRefuses() {
-        a.registry.copy(ONE, null);
-        List.of(ACCEPTED, REFUSED).forEach(it -> a.registry.probed(a.probed.get(0), it, 0));
-        a.pass(3);
-
-        a.registry.copy(ONE, ONE.pack());
-
-        assertThat(a.held()).isEmpty();
-    }
-
-    @Test
     void aFullBridgeRefusesAndKeepsWhatItHas() {
         String large = "x".repeat(1000);
         Map<String, String> metadata = Map.of("a", large, "b", large, "c", large);
@@ -467,14 +421,15 @@ class RegistryTest {
                             for (int i = 1; i < 1000; i++) {
                                 Instance instance = client("i" + i, i).instance();
                                 a.registry.register(
-                                        EurekaRegistration.unpack(instance.withMetadata(metadata)));
+                                        EurekaRegistration.unpack(instance.withMetadata(metadata)),
+                                        "");
                             }
                         })
                 .isInstanceOfSatisfying(
                         HttpStatusException.class,
                         it -> assertThat(it.response().status()).isEqualTo(503));
         int count = a.held().size();
-        assertThat(a.registry.renew(client("i" + count, 0).key(), 0)).isNotNull();
-        assertThat(a.registry.renew(client("i" + (count + 1), 0).key(), 0)).isNull();
+        assertThat(a.registry.renew(client("i" + count, 0).key(), 0, "")).isNotNull();
+        assertThat(a.registry.renew(client("i" + (count + 1), 0).key(), 0, "")).isNull();
     }
 }
