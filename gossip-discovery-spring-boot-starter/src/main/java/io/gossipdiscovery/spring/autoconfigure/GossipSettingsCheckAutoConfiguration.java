@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
+import io.gossipdiscovery.spring.internal.settings.ExtensionProperties;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.settings.SettingsCheck;
 
@@ -21,7 +22,7 @@ public final class GossipSettingsCheckAutoConfiguration {
 
     @Bean("gossip.settingsCheck")
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-    @RegisterReflectionForBinding(GossipDiscoveryProperties.class)
+    @RegisterReflectionForBinding({GossipDiscoveryProperties.class, ExtensionProperties.class})
     SettingsCheck gossipSettingsCheck(ConfigurableApplicationContext context) {
         return new SettingsCheck(context);
     }

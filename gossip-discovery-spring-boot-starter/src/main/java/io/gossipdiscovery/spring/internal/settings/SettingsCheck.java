@@ -14,12 +14,15 @@ import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -33,6 +36,12 @@ import java.util.stream.Collectors;
 public final class SettingsCheck implements BeanFactoryInitializer<ListableBeanFactory> {
 
     private static final Logger log = LoggerFactory.getLogger(SettingsCheck.class);
+
+    private static final Pattern KEY_IN_METADATA =
+            Pattern.compile("(?i)gossip\\.discovery\\..*metadata.*security\\W?key[\\W\\d]*");
+
+    /** Matches an encryption key, which is 32 bytes in Base64. */
+    private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}");
 
     private final ConfigurableApplicationContext context;
 
@@ -59,24 +68,24 @@ public final class SettingsCheck implements BeanFactoryInitializer<ListableBeanF
         if (hasPassed) {
             return;
         }
-        List<UnknownSetting> unknown = UnknownSetting.findIn(context.getEnvironment());
-        for (UnknownSetting it : unknown) {
-            if (!it.isSecurity() && reported.add(it.identity())) {
+        requireKeysWithoutGap();
+        List<UnboundProperty> unbound = UnboundProperty.findIn(context.getEnvironment());
+        for (UnboundProperty it : unbound) {
+            if (!it.looksLikeSecurity() && reported.add(it.name())) {
                 log.warn(
-                        "{} is ignored, because this version has no such setting. Did you mean {}? It is set in \"{}\".",
+                        "{} is ignored, because this version has no such setting. It is set in \"{}\".",
                         it.name(),
-                        it.nearest(),
                         it.source());
             }
         }
-        refuse(unknown.stream().filter(UnknownSetting::isSecurity).toList());
-        requireKeysWithoutGap();
+        refuse(unbound.stream().filter(UnboundProperty::looksLikeSecurity).toList());
+        requireNoKeyInMetadata();
         requireVerifiedNames(PREFIX + ".security.verify.bundle");
         requireVerifiedNames(PREFIX + ".security.verify.name");
         hasPassed = true;
     }
 
-    private static void refuse(List<UnknownSetting> security) {
+    private static void refuse(List<UnboundProperty> security) {
         if (!security.isEmpty()) {
             throw new InvalidGossipPropertyException(
                     security.get(0).name(),
@@ -84,10 +93,31 @@ public final class SettingsCheck implements BeanFactoryInitializer<ListableBeanF
                     security.stream()
                             .map(
                                     it ->
-                                            "In \"%s\", rename %s to %s, or remove it."
-                                                    .formatted(
-                                                            it.source(), it.name(), it.nearest()))
+                                            "In \"%s\", correct or remove %s."
+                                                    .formatted(it.source(), it.name()))
                             .collect(Collectors.joining(System.lineSeparator())));
+        }
+    }
+
+    /**
+     * Fails if the cluster's key is among the metadata, where it would be published. Wrong
+     * indentation in YAML can move it there.
+     */
+    private void requireNoKeyInMetadata() {
+        List<ConfigurationPropertyName> suspicious =
+                UnboundProperty.sourcesOf(context.getEnvironment())
+                        .flatMap(IterableConfigurationPropertySource::stream)
+                        .filter(name -> KEY_IN_METADATA.matcher(name.toString()).matches())
+                        .toList();
+        Binder binder = Binder.get(context.getEnvironment());
+        for (ConfigurationPropertyName name : suspicious) {
+            if (KEY.matcher(binder.bind(name, Bindable.of(String.class)).orElseGet(() -> ""))
+                    .find()) {
+                throw new InvalidGossipPropertyException(
+                        name.toString(),
+                        "would publish an encryption key as metadata",
+                        "Move the key to " + PREFIX + ".security.key.");
+            }
         }
     }
 

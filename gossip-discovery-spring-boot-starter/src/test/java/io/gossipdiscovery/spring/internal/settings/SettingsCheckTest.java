@@ -55,10 +55,8 @@ class SettingsCheckTest {
         assertThat(output)
                 .containsSubsequence(
                         "APPLICATION FAILED TO START", "looks like a security setting", "Action:")
-                .contains(
-                        "rename gossip.discovery.verify.name to gossip.discovery.security.verify.name")
-                .contains(
-                        "rename gossip.discovery.verify.bundle to gossip.discovery.security.verify.bundle");
+                .contains("correct or remove gossip.discovery.verify.name.")
+                .contains("correct or remove gossip.discovery.verify.bundle.");
     }
 
     @ParameterizedTest
@@ -84,13 +82,30 @@ class SettingsCheckTest {
         assertThat(output).contains("indexes have a gap").doesNotContain(KEY);
     }
 
-    @Test
-    void aKeyThatIsIndentedTooFarDoesNotBecomeMetadata(CapturedOutput output) {
-        startFails("gossip.discovery.metadata.security.key=" + KEY);
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "metadata.security.key",
+                "metadata.security.key[0]",
+                "services[0].metadata.security.key"
+            })
+    void aKeyThatIsIndentedTooFarDoesNotBecomeMetadata(String name, CapturedOutput output) {
+        assertRefused(onlyTheCheck(), "--gossip.discovery." + name + "=" + KEY);
 
-        assertThat(output)
-                .contains("metadata.security.key to gossip.discovery.security.key")
-                .doesNotContain(KEY);
+        assertThat(output).contains(name + " would publish an encryption key").doesNotContain(KEY);
+    }
+
+    @Test
+    void aKeyDoesNotBecomeMetadataThroughAVariable() {
+        assertRefused(withVariables(Map.of("GOSSIP_DISCOVERY_METADATA_SECURITY_KEY", KEY)));
+        assertRefused(
+                withVariables(Map.of("KEY", KEY)),
+                "--gossip.discovery.metadata.security.key=${KEY}");
+    }
+
+    @Test
+    void metadataThatIsNoKeyMayHaveAnyName() {
+        onlyTheCheck().run("--gossip.discovery.metadata.security.key=badge").close();
     }
 
     @Test
@@ -101,14 +116,14 @@ class SettingsCheckTest {
 
         assertRefused(onlyTheCheck(), location, "--spring.profiles.active=prod");
         assertThat(output)
-                .containsSubsequence("application-prod.yaml", "to gossip.discovery.security.key,")
+                .containsSubsequence("application-prod.yaml", "gossip.discovery.secuirty.key[0]")
                 .doesNotContain(KEY);
     }
 
     @Test
     void importsAreChecked(CapturedOutput output) throws IOException {
         Path file = Files.writeString(directory.resolve("more.yaml"), YAML);
-        Path tree = Files.createDirectories(directory.resolve("tree/gossip/security"));
+        Path tree = Files.createDirectories(directory.resolve("tree/gossip/discovery/secuirty"));
         Files.writeString(tree.resolve("key"), KEY);
 
         assertRefused(onlyTheCheck(), "--spring.config.import=" + file.toUri());
@@ -121,7 +136,7 @@ class SettingsCheckTest {
     @Test
     void aPropertySourceOfTheApplicationIsCheckedBeforeItsBeansAreCreated() throws IOException {
         Path file =
-                Files.writeString(directory.resolve("more.properties"), "gossip.security.key=x");
+                Files.writeString(directory.resolve("more.properties"), "gossip.discovery.key=x");
 
         assertRefused(onlyTheCheck().sources(WithPropertySource.class), "--file=" + file.toUri());
     }
@@ -138,11 +153,12 @@ class SettingsCheckTest {
                                     .get())
                     .isEqualTo(KEY);
         }
-        assertRefused(withVariables(variables));
         assertRefused(
                 withVariables(Map.of("GOSSIP_DISCOVERY_SECURITY_KEY", KEY))
                         .environmentPrefix("shop"));
-        assertThat(output).contains("to SHOP_GOSSIP_DISCOVERY_SECURITY_KEY");
+        assertRefused(
+                withVariables(Map.of("SHOP_GOSSIP_DISCOVERY_KEY", KEY)).environmentPrefix("shop"));
+        assertThat(output).contains("SHOP_GOSSIP_DISCOVERY_KEY").doesNotContain(KEY);
     }
 
     @Test
@@ -156,8 +172,7 @@ class SettingsCheckTest {
         assertThat(output.getAll().lines().filter(line -> line.contains("no such setting")))
                 .singleElement()
                 .asString()
-                .containsSubsequence(
-                        "WARN", "gossip.discovery.clsuter", "gossip.discovery.cluster?")
+                .containsSubsequence("WARN", "gossip.discovery.clsuter", "commandLineArgs")
                 .doesNotContain("confidential");
     }
 

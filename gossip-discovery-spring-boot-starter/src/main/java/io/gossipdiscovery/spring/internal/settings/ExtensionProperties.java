@@ -1,0 +1,50 @@
+package io.gossipdiscovery.spring.internal.settings;
+
+import org.springframework.boot.context.properties.bind.Name;
+
+import java.util.List;
+
+/**
+ * Declares the settings below {@code gossip.discovery} that optional modules read, so that the
+ * binder accepts their names. They are accepted even if the module is absent, because applications
+ * often share their configuration. The starter does not use the values.
+ */
+public record ExtensionProperties(Security security, Bridge bridge, Sites sites) {
+
+    record Security(Verify verify) {}
+
+    record Verify(String bundle, String name, List<String> except, List<String> allowPlaintext) {}
+
+    record Bridge(
+            String eureka,
+            String consul,
+            String dns,
+            String prometheus,
+            List<String> open,
+            String tokenFile,
+            String tlsCertificate,
+            String tlsKey,
+            List<String> copyFrom,
+            List<String> noProbe,
+            String datacenter,
+            String domain) {}
+
+    record Sites(
+            String enabled,
+            String name,
+            String listen,
+            String address,
+            String weightFile,
+            String tlsCertificate,
+            String tlsKey,
+            String tlsTrust,
+            List<Link> links) {}
+
+    record Link(
+            String site,
+            List<String> url,
+            String keyFile,
+            List<String> export,
+            @Name("import") List<String> imports,
+            List<String> failover) {}
+}
