@@ -169,11 +169,6 @@
             </dependency>
             <dependency>
                 <groupId>io.gossipdiscovery</groupId>
-                <artifactId>gossip-discovery-verified-names</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>io.gossipdiscovery</groupId>
                 <artifactId>gossip-discovery-spring-boot-admin</artifactId>
                 <version>${project.version}</version>
             </dependency>
@@ -358,7 +353,6 @@
                 <module>extensions/spring-cloud-bus</module>
                 <module>extensions/grpc</module>
                 <module>extensions/migration</module>
-                <module>extensions/verified-names</module>
                 <module>extensions/spring-boot-admin</module>
                 <module>extensions/bridge</module>
                 <module>extensions/cli</module>

@@ -60,11 +60,6 @@
             </dependency>
             <dependency>
                 <groupId>io.gossipdiscovery</groupId>
-                <artifactId>gossip-discovery-verified-names</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>io.gossipdiscovery</groupId>
                 <artifactId>gossip-discovery-spring-boot-admin</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -22,7 +22,7 @@
         <!-- Both gateways, each HTTP client, the bus, Devtools, and the modules that serve both versions of Spring Boot. -->
         <boot3.included>**/GatewayTest.java,**/GatewayRestartTest.java,**/RetryTest.java,**/BusTest.java,**/DevtoolsTest.java,
             **/Applications.java,**/Backend.java,**/BootLine.java,**/CallerApplications.java,**/Callers.java,**/Certificate.java,**/Http.java,
-            **/RestartingApplication.java,**/ShopApplication.java,**/Authority.java,**/VerifiedNames*.java,**/OutlierInstanceTest.java,**/OwnRulesTest.java,
+            **/RestartingApplication.java,**/ShopApplication.java,**/ImpostorTest.java,**/OutlierInstanceTest.java,**/OwnRulesTest.java,
             **/AdminServerTest.java,**/SitesBesideRegistryTest.java,**/Sites.java,**/GatewaySignalsTest.java,**/IngressLoopTest.java,**/ChecklistTest.java,
             **/GuideSettingsTest.java,**/PriceChanged.java,test/resources/**</boot3.included>
     </properties>
@@ -41,11 +41,6 @@
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-migration</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.gossipdiscovery</groupId>
-            <artifactId>gossip-discovery-verified-names</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

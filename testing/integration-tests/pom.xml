@@ -37,11 +37,6 @@
         </dependency>
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
-            <artifactId>gossip-discovery-verified-names</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-spring-boot-admin</artifactId>
             <scope>test</scope>
         </dependency>

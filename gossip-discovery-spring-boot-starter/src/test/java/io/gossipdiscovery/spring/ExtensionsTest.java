@@ -23,7 +23,7 @@ class ExtensionsTest {
     private static final Path EXTENSIONS = Path.of("../extensions");
 
     @ParameterizedTest
-    @ValueSource(strings = {"migration", "verified-names", "spring-boot-admin"})
+    @ValueSource(strings = {"migration", "spring-boot-admin"})
     void anExtensionUsesOnlyTheApiAndTheExtensionPoints(String module) throws IOException {
         Path directory = EXTENSIONS.resolve(module);
 
@@ -40,7 +40,7 @@ class ExtensionsTest {
 
     /** {@link ArchitectureTest} gives the reasons for these rules. */
     @ParameterizedTest
-    @ValueSource(strings = {"migration", "verified-names", "spring-boot-admin"})
+    @ValueSource(strings = {"migration", "spring-boot-admin"})
     void anExtensionFollowsTheRulesOfTheStarter(String module) throws IOException {
         Path directory = EXTENSIONS.resolve(module);
 
@@ -49,7 +49,7 @@ class ExtensionsTest {
                                 "@Autowired|\\b(completeOnTimeout|orTimeout|delayedExecutor|sleep|commonPool|parallel|parallelStream|\\w+Async)\\(",
                                 directory))
                 .isEmpty();
-        assertThat(filesWith("io\\.netty", directory)).isSubsetOf("ReactorTls");
+        assertThat(filesWith("io\\.netty", directory)).isEmpty();
     }
 
     @Test

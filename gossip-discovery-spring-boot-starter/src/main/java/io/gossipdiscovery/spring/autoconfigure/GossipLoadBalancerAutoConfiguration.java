@@ -5,7 +5,6 @@ import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.FailoverHeader;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingLoadBalancerClient;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.gossipdiscovery.spring.spi.CallSecurity;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -52,9 +51,8 @@ public final class GossipLoadBalancerAutoConfiguration {
 
     @Bean("gossip.connectionCheck")
     @ConditionalOnMissingBean
-    ConnectionCheck gossipConnectionCheck(
-            ObjectProvider<SslBundles> bundles, ObjectProvider<CallSecurity> security) {
-        return new ConnectionCheck(bundles.getIfUnique(), security.getIfAvailable());
+    ConnectionCheck gossipConnectionCheck(ObjectProvider<SslBundles> bundles) {
+        return new ConnectionCheck(bundles.getIfUnique());
     }
 
     @Bean("gossip.failoverHeader")

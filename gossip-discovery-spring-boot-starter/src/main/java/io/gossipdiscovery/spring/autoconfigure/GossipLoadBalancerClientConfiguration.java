@@ -14,7 +14,6 @@ import io.gossipdiscovery.spring.internal.monitoring.CallRecorder;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.gossipdiscovery.spring.spi.CallSecurity;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -58,14 +57,10 @@ public final class GossipLoadBalancerClientConfiguration {
     ServiceCaller gossipServiceCaller(
             Environment environment,
             ApplicationRouting routing,
-            GossipDiscoveryProperties properties,
-            ObjectProvider<CallSecurity> security) {
+            GossipDiscoveryProperties properties) {
         ServiceCaller caller =
                 new ServiceCaller(
-                        serviceOf(environment),
-                        routing.router(),
-                        properties.loadBalancer(),
-                        security.getIfAvailable());
+                        serviceOf(environment), routing.router(), properties.loadBalancer());
         routing.add(caller);
         return caller;
     }
@@ -117,11 +112,8 @@ public final class GossipLoadBalancerClientConfiguration {
 
     @Bean("gossip.callRecorder")
     @ConditionalOnBean(MissingServiceTracker.class)
-    CallRecorder callRecorder(
-            Environment environment,
-            MissingServiceTracker called,
-            ObjectProvider<CallSecurity> security) {
-        return new CallRecorder(serviceOf(environment), called, security.getIfAvailable());
+    CallRecorder callRecorder(Environment environment, MissingServiceTracker called) {
+        return new CallRecorder(serviceOf(environment), called);
     }
 
     /**

@@ -12,8 +12,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /**
- * Reports unknown settings, and settings whose module is missing. It applies even if gossip is
- * disabled, because the settings for certificate verification still take effect then.
+ * Reports unknown settings. It applies even if gossip is disabled, so that a setting which is meant
+ * to protect calls is never ignored silently.
  *
  * @since 0.1.0
  */

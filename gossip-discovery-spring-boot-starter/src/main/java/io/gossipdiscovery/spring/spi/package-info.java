@@ -4,9 +4,8 @@
  * <p><strong>This package is not stable.</strong> It can change in any release, so applications
  * should not use it, and a module must have the same version as the starter.
  *
- * <p>A module provides a {@link io.gossipdiscovery.spring.spi.CallSecurity} or a {@link
- * io.gossipdiscovery.spring.spi.RegistryMerger} as a bean. The starter provides the beans {@link
- * io.gossipdiscovery.spring.spi.MonitoredInstances} and {@link
+ * <p>A module provides a {@link io.gossipdiscovery.spring.spi.RegistryMerger} as a bean. The
+ * starter provides the beans {@link io.gossipdiscovery.spring.spi.MonitoredInstances} and {@link
  * io.gossipdiscovery.spring.spi.StatusOverride}.
  */
 @NullMarked

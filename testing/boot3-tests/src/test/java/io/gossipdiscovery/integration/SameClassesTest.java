@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 class SameClassesTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"migration", "verifiednames", "admin"})
+    @ValueSource(strings = {"migration", "admin"})
     void springBoot3HasEverythingThatTheModuleUses(String module) {
         JavaClasses classes =
                 new ClassFileImporter()

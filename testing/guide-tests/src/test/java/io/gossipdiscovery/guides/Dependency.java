@@ -8,7 +8,6 @@ enum Dependency {
     BRIDGE("gossip-discovery-bridge"),
     BUS(".*spring-cloud-(bus|stream|function)|spring-integration"),
     MIGRATION("gossip-discovery-migration"),
-    VERIFIED_NAMES("gossip-discovery-verified-names"),
     EUREKA_CLIENT("spring-cloud-netflix-eureka-client|eureka-(client|core)-\\d"),
     EUREKA_SERVER(".*(eureka-server|jersey|freemarker)"),
     CONSUL(".*consul");

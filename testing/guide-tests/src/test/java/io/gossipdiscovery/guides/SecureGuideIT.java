@@ -1,7 +1,6 @@
 package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Dependency.STARTER;
-import static io.gossipdiscovery.guides.Dependency.VERIFIED_NAMES;
 import static io.gossipdiscovery.guides.Network.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,10 +27,9 @@ class SecureGuideIT extends GuideWalkthrough {
                 on("10.0.0.8")
                         .startApplication(
                                 "shop",
-                                Set.of(STARTER, VERIFIED_NAMES),
+                                Set.of(STARTER),
                                 cluster,
                                 page.block("truststore").text(),
-                                page.block("allow-plaintext").text(),
                                 "calls: orders");
         shop.awaitAnswersFrom("http://10.0.0.9");
         admin.check(page.block("actuator/health"));
@@ -39,6 +37,7 @@ class SecureGuideIT extends GuideWalkthrough {
 
         changeKey(admin);
 
+        network.resolve("a.orders.shop.internal", 8080, "10.0.0.10");
         on("10.0.0.10")
                 .startApplication(
                         "orders", Set.of(STARTER), cluster, page.block("server.ssl").text());

@@ -55,7 +55,6 @@ class ReleaseTest {
                     GRPC,
                     "gossip-discovery-bridge",
                     "gossip-discovery-migration",
-                    "gossip-discovery-verified-names",
                     "gossip-discovery-spring-boot-admin",
                     "gossip-discovery-test");
     private static final List<String> ALL =

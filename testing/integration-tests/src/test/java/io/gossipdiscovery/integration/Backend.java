@@ -2,8 +2,6 @@ package io.gossipdiscovery.integration;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import org.springframework.boot.ssl.SslBundle;
-
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
@@ -20,7 +18,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.net.ServerSocketFactory;
-import javax.net.ssl.SSLServerSocket;
 
 /** An HTTP/1.1 server that records each request as it arrives, and can fail in several ways. */
 final class Backend implements AutoCloseable {
@@ -35,13 +32,11 @@ final class Backend implements AutoCloseable {
     final AtomicInteger handshakes = new AtomicInteger();
 
     private final ServerSocketFactory sockets;
-    private final boolean needsCertificate;
     private volatile ServerSocket server;
     private final Socket refusing = new Socket();
     private final List<Socket> connections = new CopyOnWriteArrayList<>();
     private final List<Socket> hanging = new CopyOnWriteArrayList<>();
     private volatile String status = "200 OK";
-    private volatile String content = "";
     private volatile boolean dies;
     private volatile boolean hangs;
     private volatile Thread acceptor;
@@ -49,24 +44,18 @@ final class Backend implements AutoCloseable {
     /** A request. Its headers are sorted and in lower case. */
     record Arrival(String line, List<String> headers, String body) {}
 
-    private Backend(ServerSocketFactory sockets, boolean needsCertificate) throws IOException {
-        this.needsCertificate = needsCertificate;
+    private Backend(ServerSocketFactory sockets) throws IOException {
         this.sockets = sockets;
         refusing.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         server = listen(0);
     }
 
     static Backend plain() throws IOException {
-        return new Backend(ServerSocketFactory.getDefault(), false);
+        return new Backend(ServerSocketFactory.getDefault());
     }
 
     static Backend with(Certificate certificate) throws IOException {
-        return new Backend(certificate.server().getServerSocketFactory(), false);
-    }
-
-    /** Returns a server that accepts only clients with a certificate that the bundle trusts. */
-    static Backend withMutualTls(SslBundle bundle) throws IOException {
-        return new Backend(bundle.createSslContext().getServerSocketFactory(), true);
+        return new Backend(certificate.server().getServerSocketFactory());
     }
 
     int port() {
@@ -84,11 +73,6 @@ final class Backend implements AutoCloseable {
 
     /** Sets the status of all answers, such as {@code 404 Not Found}. */
     void answerWith(String status) {
-        answerWith(status, "");
-    }
-
-    void answerWith(String status, String content) {
-        this.content = content;
         this.status = status;
     }
 
@@ -125,9 +109,6 @@ final class Backend implements AutoCloseable {
 
     private ServerSocket listen(int port) throws IOException {
         ServerSocket socket = sockets.createServerSocket(port, 0, InetAddress.getLoopbackAddress());
-        if (socket instanceof SSLServerSocket tls) {
-            tls.setNeedClientAuth(needsCertificate);
-        }
         acceptor = new Thread(() -> accept(socket));
         acceptor.start();
         return socket;
@@ -185,13 +166,7 @@ final class Backend implements AutoCloseable {
     }
 
     private void answer(Socket connection, String status) throws IOException {
-        String answer =
-                "HTTP/1.1 "
-                        + status
-                        + "\r\nContent-Length: "
-                        + content.length()
-                        + "\r\n\r\n"
-                        + content;
+        String answer = "HTTP/1.1 " + status + "\r\nContent-Length: 0\r\n\r\n";
         connection.getOutputStream().write(answer.getBytes(ISO_8859_1));
     }
 

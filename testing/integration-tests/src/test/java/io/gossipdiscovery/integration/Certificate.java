@@ -16,7 +16,10 @@ import javax.net.ssl.SSLContext;
 enum Certificate {
     GOOD("ip:127.0.0.1"),
     OTHER_NAME("dns:other.invalid"),
-    UNTRUSTED("ip:127.0.0.1");
+    UNTRUSTED("ip:127.0.0.1"),
+    STORE("dns:a.store.shop.internal"),
+    BILLING("dns:a.billing.shop.internal,dns:a.eu.store.shop.internal"),
+    FORGED("dns:a.store.shop.internal");
 
     private static final String PASSWORD = "password";
 
@@ -47,13 +50,14 @@ enum Certificate {
                 .createSslContext();
     }
 
-    /** Returns what callers trust: all certificates but {@link #UNTRUSTED}. */
+    /** Returns what callers trust: all certificates but {@link #UNTRUSTED} and {@link #FORGED}. */
     static SslBundle trusted() {
         try {
             KeyStore trusted = KeyStore.getInstance("PKCS12");
             trusted.load(null, null);
-            trusted.setCertificateEntry("good", GOOD.store.getCertificate("key"));
-            trusted.setCertificateEntry("other", OTHER_NAME.store.getCertificate("key"));
+            for (Certificate it : List.of(GOOD, OTHER_NAME, STORE, BILLING)) {
+                trusted.setCertificateEntry(it.name(), it.store.getCertificate("key"));
+            }
             return SslBundle.of(SslStoreBundle.of(null, null, trusted));
         } catch (Exception e) {
             throw new IllegalStateException("Cannot make a trust store", e);

@@ -11,12 +11,9 @@ import io.gossipdiscovery.routing.Target;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.Choice;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.LoadBalancer;
-import io.gossipdiscovery.spring.spi.CallSecurity;
 import io.gossipdiscovery.spring.spi.Candidates;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 
 import java.util.ArrayList;
@@ -25,15 +22,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Stream;
 
 /**
  * Holds the load balancing state ({@link Caller}) for one service that this application calls, and
  * keeps its list of {@link ServiceInstance} objects up to date. Thread-safe.
  */
 public final class ServiceCaller {
-    private static final Logger log = LoggerFactory.getLogger(ServiceCaller.class);
-
     /** The metadata keys that Spring Cloud LoadBalancer's own filters read. */
     private static final String API_VERSION = "API_VERSION";
 
@@ -41,8 +35,6 @@ public final class ServiceCaller {
 
     private final String service;
     private final Router router;
-    private final @Nullable CallSecurity security;
-    private final boolean requiresTls;
     private final Caller<ServiceInstance> caller;
 
     /**
@@ -54,7 +46,6 @@ public final class ServiceCaller {
 
     private @Nullable String zone;
     private Candidates candidates = new Candidates(List.of(), 1);
-    private boolean hasWarnedOfTls;
 
     /**
      * The instances that another discovery client has returned for the service. The {@code route}
@@ -67,20 +58,13 @@ public final class ServiceCaller {
      * Creates the load balancing state for a service, initially without instances.
      *
      * @param router applies the application's instance filters
-     * @param security null unless an extension secures the calls
      */
-    public ServiceCaller(
-            String service, Router router, LoadBalancer settings, @Nullable CallSecurity security) {
+    public ServiceCaller(String service, Router router, LoadBalancer settings) {
         this.service = service;
-        this.security = security != null && security.appliesTo(service) ? security : null;
-        this.requiresTls = security != null && security.requiresTls(service);
-        this.router =
-                requiresTls
-                        ? router.withFilter(it -> new GossipServiceInstance(it).isSecure())
-                        : router;
+        this.router = router;
         this.caller =
                 new Caller<>(
-                        this::targetOf,
+                        ServiceCaller::targetOf,
                         () -> ThreadLocalRandom.current().nextDouble(),
                         settings.ejectionTime(),
                         settings.choice() == Choice.ADAPTIVE);
@@ -95,21 +79,9 @@ public final class ServiceCaller {
         return caller;
     }
 
-    /**
-     * Returns the real host and port of an instance, even if {@link CallSecurity} has wrapped the
-     * instance and replaced its host.
-     */
-    public Target targetOf(ServiceInstance instance) {
-        ServiceInstance listed = unwrap(instance);
-        return new Target(Objects.requireNonNullElse(listed.getHost(), ""), listed.getPort());
-    }
-
-    /**
-     * Returns the original instance if {@link CallSecurity} has wrapped it, and otherwise the
-     * argument.
-     */
-    public ServiceInstance unwrap(ServiceInstance instance) {
-        return security == null ? instance : security.unwrap(instance);
+    /** Returns the host and port of an instance. */
+    public static Target targetOf(ServiceInstance instance) {
+        return new Target(Objects.requireNonNullElse(instance.getHost(), ""), instance.getPort());
     }
 
     /**
@@ -121,7 +93,7 @@ public final class ServiceCaller {
                 candidates.all().stream()
                         .map(Candidate::instance)
                         .filter(ServiceInstance::isSecure)
-                        .map(this::targetOf)
+                        .map(ServiceCaller::targetOf)
                         .toList();
         return !secure.isEmpty() && !secure.contains(address);
     }
@@ -142,11 +114,6 @@ public final class ServiceCaller {
             synchronized (this) {
                 if (source != route) {
                     update(new Candidates(candidatesOf(route), route.needed()));
-                    if (requiresTls && route.candidates().isEmpty()) {
-                        warnIfTlsIsMissing(
-                                catalog.all(service).stream()
-                                        .map(it -> new GossipServiceInstance(it.instance())));
-                    }
                     source = route;
                 }
             }
@@ -196,17 +163,9 @@ public final class ServiceCaller {
 
     private void update(Candidates latest) {
         candidates = latest;
-        if (requiresTls) {
-            if (latest.all().stream().anyMatch(it -> it.instance().isSecure())) {
-                hasWarnedOfTls = false;
-            } else {
-                warnIfTlsIsMissing(latest.all().stream().map(Candidate::instance));
-            }
-        }
         caller.update(
                 latest.all().stream()
                         .filter(it -> it.instance().getPort() != 0)
-                        .filter(it -> !requiresTls || it.instance().isSecure())
                         .map(this::withMetadata)
                         .toList(),
                 latest.needed(),
@@ -219,19 +178,6 @@ public final class ServiceCaller {
         return candidate
                 .withApiVersion(Objects.requireNonNullElse(metadata.get(API_VERSION), ""))
                 .withInZone(zone != null && zone.equalsIgnoreCase(metadata.get(ZONE)));
-    }
-
-    /**
-     * Logs a warning if the service cannot be called because its instances lack TLS. The warning is
-     * not repeated until the service has been callable again.
-     */
-    private void warnIfTlsIsMissing(Stream<ServiceInstance> unusable) {
-        if (!hasWarnedOfTls && unusable.anyMatch(it -> !it.isSecure())) {
-            hasWarnedOfTls = true;
-            log.warn(
-                    "Calls to {} find no instance, because its instances have no TLS, which gossip.discovery.security.verify demands. Switch on TLS in that service, or add it to gossip.discovery.security.verify.allow-plaintext",
-                    service);
-        }
     }
 
     /**

@@ -85,7 +85,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         GatewayAttempts.add(
                 new GatewayAttempts.Attempt(
                         service.service(), loadBalancers, this, request, instance),
-                service.targetOf(instance));
+                ServiceCaller.targetOf(instance));
         if (isWebSocket(request)) {
             // Do not track a WebSocket as a call: it lasts until the user disconnects, and the
             // gateway does not report whether it could connect. Open a test connection to the
@@ -154,7 +154,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         long now = System.nanoTime();
         call.end(outcome, now);
         if (outcome == Outcome.TIMEOUT) {
-            log.timedOut(service.targetOf(call.instance()), now);
+            log.timedOut(ServiceCaller.targetOf(call.instance()), now);
         }
         follow(now);
     }
@@ -167,15 +167,8 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         }
         ServiceInstance called = call.instance();
         boolean isGateway = GatewayAttempts.urlOf(request) != null;
-        // The verified-names module wraps the called instance and replaces its host with a
-        // placeholder. The exception may name either the placeholder or the real host, so try both.
         ConnectionFailure failure =
-                ClientExceptions.failureOf(exception, called, isGateway)
-                        .or(
-                                () ->
-                                        ClientExceptions.failureOf(
-                                                exception, service.unwrap(called), isGateway))
-                        .orElse(null);
+                ClientExceptions.failureOf(exception, called, isGateway).orElse(null);
         if (failure == null || failure == ConnectionFailure.TLS && !usesTls(called, request)) {
             end(call, ClientExceptions.outcomeOf(exception));
             return;
@@ -185,7 +178,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         follow(now);
         boolean hasSpringRetry = request.getContext() instanceof RetryableRequestContext;
         if (connectRetry != null && failure != ConnectionFailure.BROKEN && !hasSpringRetry) {
-            Target failed = service.targetOf(called);
+            Target failed = ServiceCaller.targetOf(called);
             connectRetry.addFailedConnection(exception, failed);
         }
     }
@@ -203,7 +196,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
                     due.seen() == ConnectionFailure.TLS
                             && service.isPlaintextAmongTls(due.target());
             ConnectionFailure seen = skipsHandshake ? ConnectionFailure.BROKEN : due.seen();
-            check.start(service.service(), due.target(), seen)
+            check.start(due.target(), seen)
                     .thenAccept(
                             failure -> {
                                 long now = System.nanoTime();

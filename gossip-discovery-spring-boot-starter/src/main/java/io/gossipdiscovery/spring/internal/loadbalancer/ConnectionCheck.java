@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import io.gossipdiscovery.internal.shared.TcpProbe;
 import io.gossipdiscovery.routing.ConnectionFailure;
 import io.gossipdiscovery.routing.Target;
-import io.gossipdiscovery.spring.spi.CallSecurity;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundles;
@@ -51,17 +50,13 @@ public final class ConnectionCheck {
                     ConnectionCheck::newThread);
 
     private final @Nullable SslBundles bundles;
-    private final @Nullable CallSecurity security;
 
     /**
      * Creates the check for one application.
      *
      * @param bundles the application's SSL bundles, or null if it has none
-     * @param security supplies the TLS context for each service, or null if service names are not
-     *     verified
      */
-    public ConnectionCheck(@Nullable SslBundles bundles, @Nullable CallSecurity security) {
-        this.security = security;
+    public ConnectionCheck(@Nullable SslBundles bundles) {
         this.bundles = bundles;
         threads.allowCoreThreadTimeOut(true);
     }
@@ -74,10 +69,9 @@ public final class ConnectionCheck {
      * @return a future with the failure of the test connection, which is empty if it succeeded. The
      *     future never completes exceptionally
      */
-    CompletableFuture<Optional<ConnectionFailure>> start(
-            String service, Target address, ConnectionFailure seen) {
+    CompletableFuture<Optional<ConnectionFailure>> start(Target address, ConnectionFailure seen) {
         try {
-            return CompletableFuture.supplyAsync(() -> check(service, address, seen), threads)
+            return CompletableFuture.supplyAsync(() -> check(address, seen), threads)
                     .exceptionally(e -> Optional.of(seen));
         } catch (OutOfMemoryError noThread) {
             return CompletableFuture.completedFuture(Optional.of(seen));
@@ -89,8 +83,7 @@ public final class ConnectionCheck {
      * sockets or ports, or if calls go through a proxy, because the result would say nothing about
      * the instance.
      */
-    private Optional<ConnectionFailure> check(
-            String service, Target address, ConnectionFailure seen) {
+    private Optional<ConnectionFailure> check(Target address, ConnectionFailure seen) {
         if (TcpProbe.isBehindProxy(address.host(), address.port(), false)
                 || TcpProbe.isBehindProxy(address.host(), address.port(), true)) {
             return Optional.empty();
@@ -103,7 +96,7 @@ public final class ConnectionCheck {
                         : ClientExceptions.failureOf(failure);
             }
         }
-        return seen != ConnectionFailure.TLS || anyHandshakeSucceeds(service, address)
+        return seen != ConnectionFailure.TLS || anyHandshakeSucceeds(address)
                 ? Optional.empty()
                 : Optional.of(seen);
     }
@@ -118,15 +111,10 @@ public final class ConnectionCheck {
     }
 
     /**
-     * Returns whether a TLS handshake with the instance succeeds. If this library verifies the
-     * service's certificate, the handshake uses the same TLS settings as real calls. Otherwise, the
-     * trust store of the application's HTTP clients is unknown, so each SSL bundle and the JVM's
-     * default are tried.
+     * Returns whether a TLS handshake with the instance succeeds. The trust store of the
+     * application's HTTP clients is unknown, so each SSL bundle and the JVM's default are tried.
      */
-    private boolean anyHandshakeSucceeds(String service, Target address) {
-        if (security != null && security.appliesTo(service)) {
-            return handshakeSucceeds(address, security.newSslContext(service));
-        }
+    private boolean anyHandshakeSucceeds(Target address) {
         if (bundles != null) {
             for (String name : bundles.getBundleNames()) {
                 if (handshakeSucceeds(address, bundles.getBundle(name).createSslContext())) {

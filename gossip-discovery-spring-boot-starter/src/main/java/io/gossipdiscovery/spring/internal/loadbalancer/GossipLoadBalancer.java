@@ -100,7 +100,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
         }
         if (request.getContext() instanceof RetryableRequestContext retry
                 && retry.getPreviousServiceInstance() != null) {
-            tried.add(service.targetOf(retry.getPreviousServiceInstance()));
+            tried.add(ServiceCaller.targetOf(retry.getPreviousServiceInstance()));
         }
         WebClientAttempt attempt = context.getOrDefault(WebClientAttempt.class, null);
         if (attempt != null) {

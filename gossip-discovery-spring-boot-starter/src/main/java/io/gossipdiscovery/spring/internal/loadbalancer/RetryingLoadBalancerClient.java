@@ -15,9 +15,6 @@ import java.util.Map;
 /**
  * Adds {@link ConnectRetry} to {@code RestTemplate} and {@code RestClient}. It does not apply if
  * Spring Cloud's own retry is used, which chooses its instances itself.
- *
- * <p>The class is not final, because the {@code verified-names} extension, which checks service
- * names in TLS certificates, wraps it in a proxy.
  */
 public class RetryingLoadBalancerClient extends BlockingLoadBalancerClient {
     private final ConnectRetry connectRetry;

@@ -14,11 +14,7 @@ import reactor.core.publisher.Mono;
 
 import java.util.List;
 
-/**
- * Adds {@link ConnectRetry} to {@code WebClient}, and reports cancelled calls.
- *
- * <p>The class is not final, because the {@code verified-names} extension wraps it in a proxy.
- */
+/** Adds {@link ConnectRetry} to {@code WebClient}, and reports cancelled calls. */
 public class RetryingWebClientFilter extends ReactorLoadBalancerExchangeFilterFunction {
     private final @Nullable ConnectRetry connectRetry;
 

@@ -16,8 +16,6 @@ import java.util.List;
 /**
  * Extends Spring Cloud LoadBalancer's retry filter for {@code WebClient}, so that the load balancer
  * is told when a request is cancelled. Spring Cloud itself does not report cancellations.
- *
- * <p>The class is not final, because the {@code verified-names} module wraps it in a proxy.
  */
 public class SpringRetryWebClientFilter extends RetryableLoadBalancerExchangeFilterFunction {
     public SpringRetryWebClientFilter(

@@ -2,7 +2,6 @@ package io.gossipdiscovery.spring.internal.monitoring;
 
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Found;
-import io.gossipdiscovery.spring.spi.CallSecurity;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -20,11 +19,8 @@ import java.time.Instant;
 public final class CallRecorder implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
     private final String service;
     private final MissingServiceTracker called;
-    private final @Nullable CallSecurity security;
 
-    public CallRecorder(
-            String service, MissingServiceTracker called, @Nullable CallSecurity security) {
-        this.security = security;
+    public CallRecorder(String service, MissingServiceTracker called) {
         this.service = service;
         this.called = called;
     }
@@ -37,9 +33,7 @@ public final class CallRecorder implements LoadBalancerLifecycle<Object, Object,
             Request<Object> request, @Nullable Response<ServiceInstance> chosen) {
         ServiceInstance instance = chosen == null ? null : chosen.getServer();
         if (instance != null) {
-            boolean isOurs =
-                    (security == null ? instance : security.unwrap(instance))
-                            instanceof GossipServiceInstance;
+            boolean isOurs = instance instanceof GossipServiceInstance;
             called.add(service, isOurs ? Found.BY_GOSSIP : Found.IN_OTHER_REGISTRY, Instant.now());
         }
     }

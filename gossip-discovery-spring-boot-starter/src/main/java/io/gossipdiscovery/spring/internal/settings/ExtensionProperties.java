@@ -9,11 +9,7 @@ import java.util.List;
  * binder accepts their names. They are accepted even if the module is absent, because applications
  * often share their configuration. The starter does not use the values.
  */
-public record ExtensionProperties(Security security, Bridge bridge, Sites sites) {
-
-    record Security(Verify verify) {}
-
-    record Verify(String bundle, String name, List<String> except, List<String> allowPlaintext) {}
+public record ExtensionProperties(Bridge bridge, Sites sites) {
 
     record Bridge(
             String eureka,

@@ -2,13 +2,11 @@ package io.gossipdiscovery.spring.internal.settings;
 
 import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
 
-import io.gossipdiscovery.spring.spi.CallSecurity;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactoryInitializer;
-import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -80,8 +78,6 @@ public final class SettingsCheck implements BeanFactoryInitializer<ListableBeanF
         }
         refuse(unbound.stream().filter(UnboundProperty::looksLikeSecurity).toList());
         requireNoKeyInMetadata();
-        requireVerifiedNames(PREFIX + ".security.verify.bundle");
-        requireVerifiedNames(PREFIX + ".security.verify.name");
         hasPassed = true;
     }
 
@@ -136,32 +132,6 @@ public final class SettingsCheck implements BeanFactoryInitializer<ListableBeanF
                         "is a list whose indexes have a gap",
                         "Number the keys from 0 without a gap, and set all of them in the same place.");
             }
-        }
-    }
-
-    /**
-     * Fails if the property is set but the {@code gossip-discovery-verified-names} module, which
-     * checks the names in certificates, is not active. This method looks for the module's bean
-     * rather than its jar, because the auto-configuration may be excluded.
-     */
-    private void requireVerifiedNames(String property) {
-        boolean isSet =
-                !Binder.get(context.getEnvironment())
-                        .bind(property, String.class)
-                        .orElseGet(() -> "")
-                        .isBlank();
-        if (isSet
-                && BeanFactoryUtils.beanNamesForTypeIncludingAncestors(
-                                        context, CallSecurity.class, true, false)
-                                .length
-                        == 0) {
-            throw new MissingModuleException(
-                    property
-                            + " is set, but nothing checks the names in certificates, so any member could receive the calls to any service",
-                    "gossip-discovery-verified-names",
-                    "If calls need no such check, remove the settings below "
-                            + PREFIX
-                            + ".security.verify.");
         }
     }
 }

@@ -24,8 +24,7 @@ class ServiceCallerTest {
             new ServiceCaller(
                     "orders",
                     Router.create(),
-                    new Binder().bindOrCreate("defaults", LoadBalancer.class),
-                    null);
+                    new Binder().bindOrCreate("defaults", LoadBalancer.class));
 
     @Test
     void whileAServiceSwitchesToTlsItsOldInstancesCountAsPlaintext() {

@@ -27,6 +27,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 
 /** What an application is told about its settings when it starts. */
@@ -49,30 +50,27 @@ class SettingsCheckTest {
     void aMisplacedSecuritySettingStopsTheStart(String setting, CapturedOutput output) {
         startFails(
                 setting,
-                "gossip.discovery.verify.name=spiffe://shop/{service}",
-                "gossip.discovery.verify.bundle=shop");
+                "gossip.discovery.key-file=cluster.key",
+                "gossip.discovery.token-file=tokens");
 
         assertThat(output)
                 .containsSubsequence(
                         "APPLICATION FAILED TO START", "looks like a security setting", "Action:")
-                .contains("correct or remove gossip.discovery.verify.name.")
-                .contains("correct or remove gossip.discovery.verify.bundle.");
+                .contains("correct or remove gossip.discovery.key-file.")
+                .contains("correct or remove gossip.discovery.token-file.");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"bundle", "name"})
-    void verifiedNamesNeedTheirModule(String setting, CapturedOutput output) {
-        startFails(
-                "gossip.discovery.enabled=" + setting.equals("name"),
-                "spring.main.lazy-initialization=true",
-                "gossip.discovery.security.verify." + setting + "=shop");
+    @ValueSource(strings = {"bundle", "name", "except", "allow-plaintext"})
+    void aSettingForVerifyingNamesStopsTheStart(String setting, CapturedOutput output) {
+        String name = "gossip.discovery.security.verify." + setting;
+        String variable = name.replaceAll("[.-]", "_").toUpperCase(Locale.ROOT);
+
+        assertRefused(onlyTheCheck(), "--" + name + "=shop");
+        assertRefused(withVariables(Map.of(variable, "shop")), "--gossip.discovery.enabled=false");
 
         assertThat(output)
-                .containsSubsequence(
-                        "APPLICATION FAILED TO START",
-                        "security.verify." + setting + " is set",
-                        "Action:",
-                        "Add the dependency io.gossipdiscovery:gossip-discovery-verified-names");
+                .contains(name + " looks like a security", variable + " looks like a security");
     }
 
     @Test

@@ -41,9 +41,6 @@ class SettingsPageTest {
     private static final Path BRIDGE =
             DOCS.resolveSibling(
                     "extensions/bridge/src/main/resources/META-INF/spring-configuration-metadata.json");
-    private static final Path VERIFIED_NAMES =
-            DOCS.resolveSibling(
-                    "extensions/verified-names/src/main/resources/META-INF/spring-configuration-metadata.json");
     private static final String TABLE = "| property | default | meaning |\n|---|---|---|\n";
     private static final Pattern NAME =
             Pattern.compile("gossip\\.discovery(\\.[a-z][a-z-]*)+(?![a-z*])");
@@ -56,7 +53,6 @@ class SettingsPageTest {
     private static final List<Pattern> SECTIONS =
             List.of(
                     Pattern.compile(".*"),
-                    Pattern.compile(".*\\.verify\\..*"),
                     Pattern.compile(".*\\.bridge\\..*"),
                     Pattern.compile(".*\\.sites\\..*"),
                     Pattern.compile(
@@ -184,8 +180,7 @@ class SettingsPageTest {
                 GossipDiscoveryProperties.class.getResourceAsStream(
                         "/META-INF/spring-configuration-metadata.json")) {
             String json = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            for (String file :
-                    List.of(json, Files.readString(BRIDGE), Files.readString(VERIFIED_NAMES))) {
+            for (String file : List.of(json, Files.readString(BRIDGE))) {
                 Object all = JsonParserFactory.getJsonParser().parseMap(file).get("properties");
                 for (Object entry : (List<?>) all) {
                     Map<?, ?> property = (Map<?, ?>) entry;

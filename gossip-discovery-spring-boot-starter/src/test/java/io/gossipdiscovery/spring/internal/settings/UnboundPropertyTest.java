@@ -144,10 +144,9 @@ class UnboundPropertyTest {
     @ValueSource(
             strings = {
                 "gossip.discovery.metadata.security.key=x",
-                "gossip.discovery.metadata[verify.name]={service}",
+                "gossip.discovery.metadata[tls.name]=x",
                 "gossip.discovery.services[0].metadata.tls=x",
                 "gossip.discovery.security=",
-                "gossip.discovery.security.verify=",
                 "gossip.discovery.services=",
                 "gossip.discovery.services[0].metadata=",
                 "gossip.discovery.metadata=",

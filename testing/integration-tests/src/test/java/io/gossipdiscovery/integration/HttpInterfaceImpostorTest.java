@@ -1,0 +1,73 @@
+package io.gossipdiscovery.integration;
+
+import static io.gossipdiscovery.integration.ImpostorTest.announce;
+import static io.gossipdiscovery.integration.ImpostorTest.realInstance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
+
+import io.gossipdiscovery.integration.ImpostorTest.Impostor;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.web.service.annotation.GetExchange;
+import org.springframework.web.service.registry.HttpServiceGroup.ClientType;
+import org.springframework.web.service.registry.ImportHttpServices;
+
+import java.io.IOException;
+
+/**
+ * Repeats {@link ImpostorTest} with groups of HTTP interface clients, which Spring Boot 3 lacks.
+ */
+class HttpInterfaceImpostorTest {
+
+    @ParameterizedTest
+    @ValueSource(classes = {WithRestClient.class, WithWebClient.class})
+    void anImpostorGetsNoRequest(Class<?> source) throws IOException {
+        try (Applications applications = new Applications()) {
+            ApplicationContext caller =
+                    applications.start(
+                            "caller",
+                            source,
+                            "spring.http.clients.ssl.bundle=trusted",
+                            // Reactor Netty would ask a name server instead of the hosts file.
+                            "spring.http.clients.reactive.connector=jdk");
+            Store store = caller.getBean(Store.class);
+
+            for (Impostor impostor : Impostor.values()) {
+                try (Backend fake = impostor.start();
+                        Backend real = Backend.with(Certificate.STORE)) {
+                    announce(caller, impostor.instance(fake), realInstance(real));
+                    store.get();
+                    store.get();
+
+                    announce(caller, impostor.instance(fake));
+                    assertThatRuntimeException().as("only %s", impostor).isThrownBy(store::get);
+
+                    assertThat(fake.arrivals).as("%s", impostor).isEmpty();
+                }
+            }
+        }
+    }
+
+    interface Store {
+        @GetExchange("/")
+        void get();
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @Import({CallerApplications.Common.class, ImpostorTest.Recipe.class})
+    @ImportHttpServices(group = Callers.SERVICE, types = Store.class)
+    static class WithRestClient {}
+
+    @Configuration(proxyBeanMethods = false)
+    @Import({CallerApplications.Common.class, ImpostorTest.Recipe.class})
+    @ImportHttpServices(
+            group = Callers.SERVICE,
+            types = Store.class,
+            clientType = ClientType.WEB_CLIENT)
+    static class WithWebClient {}
+}
