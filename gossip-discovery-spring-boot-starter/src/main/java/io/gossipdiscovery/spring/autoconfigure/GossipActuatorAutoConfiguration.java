@@ -5,7 +5,6 @@ import io.gossipdiscovery.spring.internal.actuator.GossipHealthIndicator;
 import io.gossipdiscovery.spring.internal.actuator.GossipInfoContributor;
 import io.gossipdiscovery.spring.internal.actuator.HealthGroupCheck;
 import io.gossipdiscovery.spring.internal.actuator.JoinReadinessIndicator;
-import io.gossipdiscovery.spring.internal.actuator.ResumeEndpointExtension;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
@@ -32,7 +31,6 @@ import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
-import org.springframework.cloud.context.restart.RestartEndpoint.ResumeEndpoint;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -44,7 +42,6 @@ import org.springframework.context.annotation.Configuration;
  */
 @AutoConfiguration(
         after = GossipDiscoveryAutoConfiguration.class,
-        afterName = "org.springframework.cloud.autoconfigure.RefreshEndpointAutoConfiguration",
         beforeName = {
             "org.springframework.boot.actuate.autoconfigure.availability.AvailabilityHealthContributorAutoConfiguration",
             "org.springframework.boot.health.autoconfigure.application.AvailabilityHealthContributorAutoConfiguration"
@@ -130,22 +127,6 @@ public final class GossipActuatorAutoConfiguration {
         @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
         GossipPauseHandler gossipPauseHandler(StatusOverride status) {
             return new GossipPauseHandler(status);
-        }
-
-        @Bean("gossip.resumeWebExtension")
-        @ConditionalOnBean(value = ResumeEndpoint.class, search = SearchStrategy.CURRENT)
-        @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-        ResumeEndpointExtension.Web gossipResumeWebExtension(
-                ResumeEndpoint endpoint, StatusOverride status) {
-            return new ResumeEndpointExtension.Web(endpoint, status);
-        }
-
-        @Bean("gossip.resumeJmxExtension")
-        @ConditionalOnBean(value = ResumeEndpoint.class, search = SearchStrategy.CURRENT)
-        @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-        ResumeEndpointExtension.Jmx gossipResumeJmxExtension(
-                ResumeEndpoint endpoint, StatusOverride status) {
-            return new ResumeEndpointExtension.Jmx(endpoint, status);
         }
     }
 }

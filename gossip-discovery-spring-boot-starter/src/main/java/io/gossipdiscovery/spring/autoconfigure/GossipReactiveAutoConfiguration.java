@@ -6,7 +6,6 @@ import io.gossipdiscovery.spring.internal.loadbalancer.ConnectRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.FailoverHeader;
 import io.gossipdiscovery.spring.internal.loadbalancer.IncomingRequest;
-import io.gossipdiscovery.spring.internal.loadbalancer.MissingRouteFilter;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingWebClientFilter;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingWebFluxGateway;
 import io.gossipdiscovery.spring.internal.loadbalancer.SpringRetryWebClientFilter;
@@ -118,16 +117,6 @@ public final class GossipReactiveAutoConfiguration {
         @ConditionalOnMissingBean
         WebFluxGatewayFilter gossipWebFluxGatewayFilter() {
             return new WebFluxGatewayFilter();
-        }
-
-        @Bean("gossip.missingRouteFilter")
-        @ConditionalOnProperty("spring.cloud.gateway.server.webflux.discovery.locator.enabled")
-        @ConditionalOnMissingBean
-        MissingRouteFilter gossipMissingRouteFilter(
-                GossipNode node,
-                ApplicationRouting routing,
-                LoadBalancerClientFactory loadBalancers) {
-            return new MissingRouteFilter(node, routing, loadBalancers);
         }
 
         @Bean("gossip.retryingWebFluxGateway")

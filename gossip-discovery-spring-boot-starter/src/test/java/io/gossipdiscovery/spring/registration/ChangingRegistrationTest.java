@@ -2,17 +2,20 @@ package io.gossipdiscovery.spring.registration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.NeedsSeveralAddresses;
+import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
@@ -105,7 +108,26 @@ class ChangingRegistrationTest {
     }
 
     @Test
+    void anOperatorCanEndAPause() {
+        ConfigurableApplicationContext shop =
+                applications.start(
+                        "shop",
+                        "management.endpoints.access.default=unrestricted",
+                        "management.endpoints.web.exposure.include=*");
+
+        assertThat(shop.getBean(RestartEndpoint.PauseEndpoint.class).pause()).isTrue();
+        assertThat(announced(shop).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+
+        shop.getBean(GossipServiceRegistry.class)
+                .setStatus(shop.getBean(GossipRegistration.class), "UP");
+        assertThat(announced(shop).status()).isEqualTo(InstanceStatus.UP);
+    }
+
+    @Test
     void aPausedApplicationCanBeResumed() {
+        assumeTrue(
+                SpringBootVersion.getVersion().compareTo("4.2") >= 0,
+                "Before Spring Cloud 2026.0, the resume endpoint calls no pause handler");
         ConfigurableApplicationContext shop =
                 applications.start(
                         "shop",

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.catalog.HeldInstances;
-import io.gossipdiscovery.diagnostics.Diagnostics;
-import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
@@ -165,27 +163,13 @@ class GatewayTest {
     }
 
     @Test
-    void theRouteIsRemovedWithTheLastInstanceAndTheOutageIsReported() {
+    void theRouteIsRemovedWithTheLastInstance() {
         ConfigurableApplicationContext shop = applications.start("cart", ShopApplication.class);
         await().atMost(LIMIT).until(() -> get(gateway, "cart").statusCode() == 200);
 
         Applications.kill(shop);
 
         await().atMost(LIMIT).until(() -> get(gateway, "cart").statusCode() == 404);
-
-        Diagnostics diagnostics = gateway.getBean(GossipNode.class).discovery().diagnostics();
-        await().atMost(LIMIT.plusSeconds(30))
-                .untilAsserted(
-                        () -> {
-                            assertThat(get(gateway, "never-existed").statusCode()).isEqualTo(404);
-                            assertThat(get(gateway, "cart").statusCode()).isEqualTo(404);
-                            assertThat(diagnostics.problems())
-                                    .extracting(Problem::summary)
-                                    .contains("Most calls to cart fail.");
-                        });
-        assertThat(diagnostics.problems())
-                .extracting(Problem::subject)
-                .doesNotContain("never-existed");
     }
 
     private static HttpResponse<String> get(ConfigurableApplicationContext gateway, String service)

@@ -104,19 +104,14 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         Response<ServiceInstance> chosen = completion.getLoadBalancerResponse();
         if (completion.status() == CompletionContext.Status.DISCARD
                 && (chosen == null || chosen.getServer() == null)) {
-            foundNoInstance();
+            caller.foundNoInstance(System.nanoTime());
+            log.update();
         }
         if (exception == null) {
             answered(request, completion.getClientResponse());
         } else {
             failed(request, exception);
         }
-    }
-
-    /** Counts a call that has failed because the service has no instance. */
-    void foundNoInstance() {
-        caller.foundNoInstance(System.nanoTime());
-        log.update();
     }
 
     /**
