@@ -55,7 +55,7 @@ tests:
         values: 0x20 1 0x39
       - series: gossip_site_state{gossip_cluster="shop", gossip_site="us", state="disconnected", job="stock", instance="b"}
         values: 1x60
-      # A link node restarts, and a rollout spills over.
+      # A link node restarts, and a restart causes a failover.
       - series: gossip_site_links{gossip_cluster="shop", gossip_site="us", job="cart", instance="a"}
         values: 2x30 1x5 2x24
       - series: gossip_failover_share{gossip_cluster="shop", gossip_service="stock", job="cart", instance="a"}

@@ -169,7 +169,7 @@ groups:
           summary: "Only one link node for the site {{ $labels.gossip_site }} works"
           description: "If it fails, that site counts as disconnected. Start a second one, or fix it. `gossip sites` says more."
 
-      # A rollout may cause a short spill-over.
+      # The restart of a single instance causes a short failover.
       - alert: GossipFailover
         expr: max by (gossip_cluster, namespace, gossip_service) (gossip_failover_share) > 0
         for: 2m

@@ -76,8 +76,7 @@ public interface Catalog {
 
     /**
      * Returns the instances of other sites to which a service fails over, with the sites in
-     * failover order. The order within a site differs between nodes. Later catalogs return the same
-     * list object until it changes.
+     * failover order. Later catalogs return the same list object until it changes.
      *
      * @param service the case-insensitive service name. If it has a site suffix, as in {@code
      *     orders--west}, the list is empty

@@ -26,14 +26,6 @@ import java.util.Optional;
 @UnstableApi
 public record Site(String name, List<Link> links, List<String> services) {
     /**
-     * Metadata key for the minimum number of instances that a service needs in its own site. If
-     * fewer are running, calls go to other sites in proportion: with two of six needed instances,
-     * two thirds of the calls do. The default is 1 and the maximum is 1,000. If the instances
-     * declare different values, the highest applies.
-     */
-    public static final String MIN_INSTANCES = "gossip.min-instances";
-
-    /**
      * One local node's report on its connection to the remote site. Several local nodes may be
      * connected to the same site.
      *

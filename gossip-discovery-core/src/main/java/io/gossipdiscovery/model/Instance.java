@@ -351,7 +351,7 @@ public final class Instance {
      * @param isListed whether the service name with the site suffix, such as {@code orders--west},
      *     appears in the list of services. That name can be called even if it is not listed
      * @param isFailover whether the instance also gets calls to the plain service name, such as
-     *     {@code orders}, while the local site has too few instances
+     *     {@code orders}, while the local site has no working instance
      * @param instancesBehind 0 for an ordinary instance. For a site's ingress proxy, the number of
      *     instances to which it forwards calls, rounded down if there are many
      * @param weight the percentage of its usual failover calls that the site takes, from 0 to

@@ -31,7 +31,7 @@ import java.util.function.Function;
  * Caller<CatalogEntry> stock = Caller.create(it -> Target.of(it.instance()), Math::random);
  *
  * Route route = node.route("stock");
- * stock.update(route.candidates(), route.needed(), System.nanoTime());
+ * stock.update(route.candidates(), System.nanoTime());
  * Call<CatalogEntry> call = stock.pick(List.of(), System.nanoTime()).orElseThrow();
  * // send the request to call.instance(), and then:
  * call.end(Outcome.ofHttpStatus(status), System.nanoTime());
@@ -116,7 +116,6 @@ public final class Caller<T> {
 
     private List<Candidate<T>> candidates = List.of();
     private List<Member<T>> members = List.of();
-    private int needed = 1;
     private long offersVersion;
 
     /**
@@ -190,16 +189,10 @@ public final class Caller<T> {
     /**
      * Replaces the instances of the service. This costs nothing if the list is the same object as
      * the last time, so call it before each pick.
-     *
-     * @param needed the minimum number of instances that the service should have, at least 1. If it
-     *     has fewer, some of the calls go to {@link Priority#STANDBY} instances
      */
-    public synchronized void update(List<Candidate<T>> latest, int needed, long nowNanos) {
-        if (latest == candidates && needed == this.needed) {
+    public synchronized void update(List<Candidate<T>> latest, long nowNanos) {
+        if (latest == candidates) {
             return;
-        }
-        if (needed < 1) {
-            throw new IllegalArgumentException("needed must be at least 1, but is " + needed);
         }
         Map<Target, InstanceRecord> before = new HashMap<>(records);
         List<Member<T>> next = new ArrayList<>();
@@ -219,7 +212,6 @@ public final class Caller<T> {
                 .retainAll(new HashSet<>(records.values().stream().map(it -> it.group).toList()));
         this.candidates = latest;
         this.members = next;
-        this.needed = needed;
         isKeptInSite = false;
         offers.clear();
     }
@@ -331,9 +323,7 @@ public final class Caller<T> {
     }
 
     private List<Member<T>> select(Offer offer, List<Member<T>> all) {
-        return offer == Offer.PREFERRED
-                ? Failover.select(all, Member::candidate, it -> it.record().target, needed)
-                : all;
+        return offer == Offer.PREFERRED ? Failover.select(all, Member::candidate) : all;
     }
 
     private static <T> List<Member<T>> withoutEjected(List<Member<T>> all) {
@@ -350,7 +340,7 @@ public final class Caller<T> {
     }
 
     /**
-     * Returns whether enough healthy instances are left after the application's routing rules have
+     * Returns whether a healthy instance is left after the application's routing rules have
      * filtered the result of {@link #offer}.
      *
      * <p>If the result is true, pass the same list object to {@link #choose}. Otherwise, call
@@ -359,28 +349,28 @@ public final class Caller<T> {
      * test whether they have recovered.
      */
     public synchronized boolean isEnough(List<T> left, Collection<Target> tried, long nowNanos) {
-        int wanted = Math.min(needed, left.size());
-        int good = 0;
         boolean hasFailing = false;
-        for (int i = 0; i < left.size() && good < wanted; i++) {
-            Member<T> member = memberOf(left.get(i), nowNanos);
+        for (T instance : left) {
+            Member<T> member = memberOf(instance, nowNanos);
             boolean isInFailedSite =
                     !member.candidate().site().isEmpty() && hasTriedSite(member, tried);
             if (member.record().ejection == null && !isInFailedSite) {
                 double health = member.record().health.at(nowNanos);
-                good += health == 1 ? 1 : 0;
+                if (health == 1) {
+                    return true;
+                }
                 hasFailing |= health == 0;
             }
         }
         // Failing instances need an occasional trial call to show whether they have recovered. If a
-        // trial is overdue, accept this list although it has too few healthy instances. Rejecting
+        // trial is overdue, accept this list although it has no healthy instance. Rejecting
         // it would make the application choose from a longer list, from which it might never pick a
         // failing instance.
-        if (good < wanted && hasFailing && tried.isEmpty() && trials.isOverdue()) {
+        if (hasFailing && tried.isEmpty() && trials.isOverdue()) {
             acceptedForTrial = left;
             return true;
         }
-        return wanted > 0 && good == wanted;
+        return false;
     }
 
     private boolean hasTriedSite(Member<T> member, Collection<Target> tried) {
@@ -413,7 +403,7 @@ public final class Caller<T> {
             chosen = trials.startAmong(all, nowNanos);
         }
         if (chosen == null) {
-            chosen = chooseAmong(levels, needed, levelFraction, tried, nowNanos);
+            chosen = chooseAmong(levels, levelFraction, tried, nowNanos);
             isKeptInSite =
                     chosen.record().health.at(nowNanos) == 0
                             && levels.stream().allMatch(it -> it.site().isEmpty());
@@ -432,17 +422,16 @@ public final class Caller<T> {
      */
     private Member<T> chooseAmong(
             List<PriorityLevel<T>> levels,
-            int wanted,
             double fraction,
             Collection<Target> tried,
             long nowNanos) {
         if (levels.size() == 1
-                || levels.get(0).health(wanted, nowNanos) == wanted
+                || levels.get(0).health(nowNanos) == 1
                         && levels.get(0).siteWeight() == SiteLink.FULL_WEIGHT) {
             return chooseIn(levels.get(0), tried, nowNanos);
         }
-        double[] shares = TrafficSplit.of(levels, wanted, nowNanos);
-        Member<T> trial = tried.isEmpty() ? trials.start(levels, shares, wanted, nowNanos) : null;
+        double[] shares = TrafficSplit.of(levels, nowNanos);
+        Member<T> trial = tried.isEmpty() ? trials.start(levels, shares, nowNanos) : null;
         if (trial != null) {
             return trial;
         }
@@ -463,7 +452,7 @@ public final class Caller<T> {
 
     private Member<T> chooseIn(PriorityLevel<T> level, Collection<Target> tried, long nowNanos) {
         if (!level.zones.isEmpty() && !level.zones.get(0).hasOnly(tried)) {
-            return chooseAmong(level.zones, 1, random.getAsDouble(), tried, nowNanos);
+            return chooseAmong(level.zones, random.getAsDouble(), tried, nowNanos);
         }
         int position = level.nextRoundRobin(tried, random);
         return handsOver
@@ -485,12 +474,8 @@ public final class Caller<T> {
     }
 
     /**
-     * Steers a retry away from the sites in which the call has already failed, and returns the
-     * priority levels that remain.
-     *
-     * <p>One failed attempt rules out a remote site. Local instances that have been tried are ruled
-     * out only if the service has too few instances, and no untried one has the same priority
-     * level.
+     * Steers a retry away from the remote sites in which the call has already failed, and returns
+     * the priority levels that remain.
      *
      * <p>Returns all levels if none would remain that is better than {@link Priority#LAST_RESORT}.
      */
@@ -504,14 +489,9 @@ public final class Caller<T> {
                         .filter(
                                 it ->
                                         it.site().isEmpty()
-                                                ? !it.hasOnly(tried) || !spillsOver(levels)
-                                                : !hasTriedSite(it.members.get(0), tried))
+                                                || !hasTriedSite(it.members.get(0), tried))
                         .toList();
         return rest.isEmpty() || rest.get(0).priority() == Priority.LAST_RESORT ? levels : rest;
-    }
-
-    private boolean spillsOver(List<PriorityLevel<T>> levels) {
-        return levels.get(0).instances(needed) < needed;
     }
 
     /**
@@ -528,7 +508,7 @@ public final class Caller<T> {
         InstanceRecord record = records.get(target);
         if (record == null) {
             if (records.size() >= members.size() + MAX_UNLISTED) {
-                update(new ArrayList<>(candidates), needed, nowNanos);
+                update(new ArrayList<>(candidates), nowNanos);
             }
             Candidate<T> unlisted = Candidate.of(instance, Priority.HEALTHY);
             record = newRecord(target, unlisted);
@@ -765,8 +745,7 @@ public final class Caller<T> {
     private Map<Target, Double> shares(long nowNanos) {
         List<PriorityLevel<T>> levels = levelsOf(offer(Offer.ALL, nowNanos), nowNanos);
         Map<Target, Double> byTarget = new LinkedHashMap<>();
-        double[] shares =
-                levels.isEmpty() ? new double[0] : TrafficSplit.of(levels, needed, nowNanos);
+        double[] shares = levels.isEmpty() ? new double[0] : TrafficSplit.of(levels, nowNanos);
         for (int i = 0; i < shares.length; i++) {
             PriorityLevel<T> level = TrafficSplit.substitute(levels, levels.get(i), nowNanos);
             double each = shares[i] / level.members.size();
@@ -791,7 +770,7 @@ public final class Caller<T> {
         }
         return sites.isEmpty() || isKeptInSite
                 ? Optional.empty()
-                : Optional.of(new Failover(here, needed, sites));
+                : Optional.of(new Failover(here, sites));
     }
 
     private static boolean isRecent(@Nullable Long nanos, long limitNanos, long nowNanos) {

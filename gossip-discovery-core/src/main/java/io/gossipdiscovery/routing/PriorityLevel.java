@@ -1,14 +1,9 @@
 package io.gossipdiscovery.routing;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Set;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 
@@ -46,10 +41,7 @@ final class PriorityLevel<T> {
      */
     private static final double TOLERATED_SUSPICION = 1;
 
-    /**
-     * An instance together with its call statistics. Another site's ingress proxy may appear
-     * several times, to give it a larger share of the calls.
-     */
+    /** An instance together with its call statistics. */
     record Member<T>(Candidate<T> candidate, InstanceRecord record) {}
 
     final List<Member<T>> members;
@@ -66,12 +58,6 @@ final class PriorityLevel<T> {
      * zone. See {@link #zones}.
      */
     final boolean isZone;
-
-    /**
-     * A copy of {@link #members} without duplicates, since a weighted instance is listed there
-     * several times. Null until it is first needed.
-     */
-    private @Nullable List<Member<T>> distinct;
 
     private PriorityLevel(List<Member<T>> members, boolean isZone) {
         this.members = members;
@@ -136,49 +122,13 @@ final class PriorityLevel<T> {
         return members.get(0).candidate.siteWeight();
     }
 
-    /**
-     * Returns the number of distinct instances in this priority level, but at most {@code limit}.
-     */
-    int instances(int limit) {
-        return limit == 1 ? 1 : Math.min(limit, distinct().size());
-    }
-
-    /**
-     * Returns how many fully healthy instances this priority level is equivalent to, by adding up
-     * the instances' health scores (0 to 1 each).
-     *
-     * <p>Many barely recovered instances must not add up to a healthy level, or they would get all
-     * their traffic back at once. The sum is therefore capped at the best score multiplied by
-     * {@code limit}.
-     *
-     * @param limit the number of healthy instances that the service needs
-     */
-    double health(int limit, long nowNanos) {
-        if (limit == 1 && members.get(0).record.health.at(nowNanos) == 1) {
-            return 1;
-        }
-        List<Member<T>> instances = distinct();
-        double sum = 0;
+    /** Returns the best {@link HealthScore} among the instances, from 0 to 1. */
+    double health(long nowNanos) {
         double best = 0;
-        for (int i = 0; i < instances.size() && (sum < limit || best < 1); i++) {
-            double health = instances.get(i).record.health.at(nowNanos);
-            sum += health;
-            best = Math.max(best, health);
+        for (int i = 0; i < members.size() && best < 1; i++) {
+            best = Math.max(best, members.get(i).record.health.at(nowNanos));
         }
-        return Math.min(sum, limit * best);
-    }
-
-    /**
-     * Returns the instances of this priority level without duplicates. An instance may be listed
-     * several times to give it more calls, but it counts only once when checking whether there are
-     * enough instances.
-     */
-    private List<Member<T>> distinct() {
-        if (distinct == null) {
-            Set<T> seen = Collections.newSetFromMap(new IdentityHashMap<>(members.size()));
-            distinct = members.stream().filter(it -> seen.add(it.candidate.instance())).toList();
-        }
-        return distinct;
+        return best;
     }
 
     /** Returns the average failure rate of the instances in this priority level. */

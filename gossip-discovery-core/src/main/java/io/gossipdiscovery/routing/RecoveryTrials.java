@@ -67,22 +67,21 @@ final class RecoveryTrials {
 
     /**
      * Returns a failing instance that should get the next call as a test of its recovery, or null
-     * if no trial is due. A fallback instance is not tested while enough preferred instances are
-     * healthy, because it would get no calls anyway.
+     * if no trial is due. A fallback instance is not tested while a preferred instance is healthy,
+     * because it would get no calls anyway.
      */
-    <T> @Nullable Member<T> start(
-            List<PriorityLevel<T>> levels, double[] shares, int needed, long nowNanos) {
+    <T> @Nullable Member<T> start(List<PriorityLevel<T>> levels, double[] shares, long nowNanos) {
         if (callsUntilTrial > 0) {
             return null;
         }
         List<Member<T>> failing = new ArrayList<>();
         double healthy = 0;
-        for (int i = 0; i < shares.length && healthy < needed; i++) {
+        for (int i = 0; i < shares.length && healthy < 1; i++) {
             PriorityLevel<T> level = levels.get(i);
             boolean hasCalls =
                     shares[i] > 0 && TrafficSplit.substitute(levels, level, nowNanos) == level;
             if (hasCalls) {
-                healthy += level.health(needed, nowNanos);
+                healthy += level.health(nowNanos);
             } else if (level.failureRate() >= HealthScore.RECOVERED_RATE
                     || level.declinesMoreThan(levels.get(0))) {
                 failing.addAll(level.members);

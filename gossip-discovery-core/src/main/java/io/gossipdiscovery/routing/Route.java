@@ -21,10 +21,9 @@ import java.util.function.Function;
  * @since 0.1.0
  */
 public final class Route {
-    static final Route EMPTY = of(List.of(), 1, Map.of(), List.of());
+    static final Route EMPTY = of(List.of(), Map.of(), List.of());
 
     private final List<Candidate<CatalogEntry>> candidates;
-    private final int needed;
 
     /**
      * The reason to display for each instance if it gets no calls. The map covers all instances of
@@ -42,13 +41,11 @@ public final class Route {
 
     private Route(
             List<Candidate<CatalogEntry>> candidates,
-            int needed,
             Map<CatalogEntry, Reason> reasons,
             List<CatalogEntry> remote,
             List<Candidate<CatalogEntry>> called,
             Optional<Failover> failover) {
         this.candidates = List.copyOf(candidates);
-        this.needed = needed;
         this.reasons = reasons;
         this.remote = remote;
         this.failover = failover;
@@ -75,12 +72,15 @@ public final class Route {
     /** Creates a route from gossip alone, without considering the outcomes of calls. */
     static Route of(
             List<Candidate<CatalogEntry>> candidates,
-            int needed,
             Map<CatalogEntry, Reason> reasons,
             List<CatalogEntry> remote) {
-        List<Candidate<CatalogEntry>> called =
-                Failover.select(candidates, it -> it, Route::targetOf, needed);
-        return new Route(candidates, needed, reasons, remote, called, Failover.of(called, needed));
+        List<Candidate<CatalogEntry>> called = Failover.select(candidates, it -> it);
+        Optional<Failover> failover =
+                called.stream()
+                        .findFirst()
+                        .filter(it -> !it.site().isEmpty())
+                        .map(it -> new Failover(0, Map.of(it.site(), 1.0)));
+        return new Route(candidates, reasons, remote, called, failover);
     }
 
     /**
@@ -105,7 +105,7 @@ public final class Route {
                         .filter(it -> seen.containsKey(it.instance()))
                         .filter(it -> called.contains(targetOf(it)))
                         .toList();
-        return new Route(candidates, needed, seen, remote, chosen, failover);
+        return new Route(candidates, seen, remote, chosen, failover);
     }
 
     private static Target targetOf(Candidate<CatalogEntry> candidate) {
@@ -162,7 +162,7 @@ public final class Route {
          */
         SITE_DRAINED("its site is drained"),
 
-        /** The instance runs in another site, and the service has enough nearer ones. */
+        /** The instance runs in another site, and the service has a nearer one. */
         STANDBY("it runs in another site, and is not needed now");
 
         private final String text;
@@ -179,8 +179,7 @@ public final class Route {
 
     /**
      * Returns the instances to call, in the order of the catalog, or an empty list if there are
-     * none. Calls should be spread evenly over the list. Another site's ingress proxy stands for
-     * several instances, so it may be listed several times, with different ids.
+     * none. Calls should be spread evenly over the list.
      */
     public List<Instance> instances() {
         return instances;
@@ -206,15 +205,6 @@ public final class Route {
         return candidates.stream()
                 .map(it -> it.withInstance(description.apply(it.instance().instance())))
                 .toList();
-    }
-
-    /**
-     * Returns the minimum number of local instances, which is at least 1. If there are fewer, part
-     * of the calls fail over to other sites.
-     */
-    @UnstableApi
-    public int needed() {
-        return needed;
     }
 
     /**

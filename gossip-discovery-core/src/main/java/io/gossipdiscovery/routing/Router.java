@@ -120,7 +120,7 @@ public final class Router {
 
     /**
      * Returns a router that never fails over to other sites (linked clusters), even if the local
-     * site has too few instances.
+     * site has no instance.
      */
     @UnstableApi
     public Router withoutFailover() {
@@ -170,7 +170,6 @@ public final class Router {
         }
         List<CatalogEntry> here = Stream.concat(live.stream(), dead.stream()).toList();
         applyPanicThreshold(here, reasons, checks);
-        int needed = remote.isEmpty() ? 1 : Failover.needed(live);
         List<Candidate<CatalogEntry>> candidates = new ArrayList<>();
         for (CatalogEntry entry : here) {
             Reason reason = reasons.get(entry);
@@ -187,13 +186,9 @@ public final class Router {
                     && (reason == Reason.STANDBY || LAST_RESORTS.contains(reason))) {
                 reasons.put(entry, Reason.SITE_DRAINED);
             }
-            // Another site's ingress proxy represents several instances, so it is listed several
-            // times to get their share of the calls.
-            for (int place = 1; place <= Math.min(entry.instanceCount(), needed); place++) {
-                add(candidates, copy(entry, place), reasons.get(entry), entry.site().orElseThrow());
-            }
+            add(candidates, entry, reasons.get(entry), entry.site().orElseThrow());
         }
-        return Route.of(candidates, needed, reasons, remote);
+        return Route.of(candidates, reasons, remote);
     }
 
     /**
@@ -285,13 +280,5 @@ public final class Router {
         } else if (reason == Reason.STANDBY) {
             candidates.add(candidate);
         }
-    }
-
-    private static CatalogEntry copy(CatalogEntry ingress, int place) {
-        if (place == 1) {
-            return ingress;
-        }
-        Instance instance = ingress.instance().withId("ingress-" + place);
-        return new CatalogEntry(ingress.node(), ingress.status(), false, instance, ingress.hold());
     }
 }

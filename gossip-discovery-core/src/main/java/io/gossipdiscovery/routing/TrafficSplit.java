@@ -2,7 +2,6 @@ package io.gossipdiscovery.routing;
 
 import io.gossipdiscovery.model.SiteLink;
 
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -20,39 +19,23 @@ final class TrafficSplit {
 
     /**
      * Returns the fraction of the calls that each priority level gets. The fractions add up to 1.
-     * They are computed in three steps.
      *
-     * <p>First, the calls are assigned to the first level. If it has fewer than {@code needed}
-     * instances, standby instances from later levels make up the difference.
-     *
-     * <p>Second, the share of each failing instance moves to a healthy instance that has no share
-     * yet. It does not move to a level with a similar failure rate, so nothing moves if all levels
-     * fail equally often.
-     *
-     * <p>Third, a site whose weight was lowered in order to drain it passes part of its share to
-     * another level.
-     *
-     * @param needed the number of healthy instances that are needed to handle all calls
+     * <p>The calls start at the first level. As far as its instances fail, they move to a healthy
+     * level. They do not move to a level with a similar failure rate, so nothing moves if all
+     * levels fail equally often. Finally, a site whose weight was lowered in order to drain it
+     * passes part of its share to another level.
      */
-    static double[] of(List<? extends PriorityLevel<?>> levels, int needed, long nowNanos) {
+    static double[] of(List<? extends PriorityLevel<?>> levels, long nowNanos) {
         double[] shares = new double[levels.size()];
-        int listed = 0;
-        for (int i = 0; i < shares.length && listed < needed; i++) {
-            if (i == 0 || levels.get(i).priority() != Priority.LAST_RESORT) {
-                shares[i] = levels.get(i).instances(needed - listed);
-                listed += (int) shares[i];
-            }
-        }
+        shares[0] = 1;
         for (int from = 0; from < shares.length; from++) {
             if (shares[from] > 0) {
-                moveFailingShare(levels, from, shares, needed, nowNanos);
+                moveFailingShare(levels, from, shares, nowNanos);
             }
         }
         for (int from = 0; from < shares.length; from++) {
             applySiteWeight(levels, from, shares);
         }
-        double sum = listed;
-        Arrays.setAll(shares, i -> shares[i] / sum);
         return shares;
     }
 
@@ -60,7 +43,7 @@ final class TrafficSplit {
      * Moves calls away from the priority level at index {@code from} if an operator has lowered the
      * weight of its site. For example, at a weight of 30, the level keeps 30 % of its calls, and
      * another priority level gets the rest. Levels later in the failover order are tried first,
-     * because the earlier ones are already short of instances.
+     * because the earlier ones are failing.
      */
     private static void applySiteWeight(
             List<? extends PriorityLevel<?>> levels, int from, double[] shares) {
@@ -83,12 +66,8 @@ final class TrafficSplit {
     }
 
     private static void moveFailingShare(
-            List<? extends PriorityLevel<?>> levels,
-            int from,
-            double[] shares,
-            int needed,
-            long nowNanos) {
-        double healthy = levels.get(from).health(needed, nowNanos);
+            List<? extends PriorityLevel<?>> levels, int from, double[] shares, long nowNanos) {
+        double healthy = levels.get(from).health(nowNanos);
         if (shares[from] <= healthy) {
             return;
         }
@@ -101,7 +80,7 @@ final class TrafficSplit {
             if (level.priority() != Priority.LAST_RESORT
                     && level.failureRate() < alike
                     && !level.declinesMoreThan(levels.get(from))) {
-                double spare = Math.max(0, level.health(needed, nowNanos) - shares[to]);
+                double spare = Math.max(0, level.health(nowNanos) - shares[to]);
                 double kept = Math.max(healthy, shares[from] - spare);
                 shares[to] += shares[from] - kept;
                 shares[from] = kept;
@@ -117,7 +96,7 @@ final class TrafficSplit {
     static <T> PriorityLevel<T> substitute(
             List<PriorityLevel<T>> levels, PriorityLevel<T> own, long nowNanos) {
         PriorityLevel<T> best = own;
-        if (own.health(1, nowNanos) == 0) {
+        if (own.health(nowNanos) == 0) {
             for (PriorityLevel<T> level : levels) {
                 boolean isBetter = level.failureRate() < best.failureRate() - CLEAR_DIFFERENCE;
                 best = isBetter && !level.declinesMoreThan(own) ? level : best;

@@ -64,7 +64,7 @@ final class CallerFixture {
         for (Candidate<String> candidate : candidates) {
             all.add(candidate);
         }
-        caller.update(all, 1, now);
+        caller.update(all, now);
     }
 
     /** Makes these hosts answer with an outcome from now on. All others succeed. */

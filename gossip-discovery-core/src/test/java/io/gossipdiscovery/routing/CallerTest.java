@@ -255,22 +255,10 @@ class CallerTest {
         }
 
         @Test
-        void theFewInstancesHereTakeTheShareOfAFailingStandbyOnlyIfTheyHaveRoom() {
-            stock.caller.update(List.of(healthy("eu"), standby("us")), 2, stock.now);
-            stock.answer(ERROR, "us");
-            assertThat(share(stock.call(1000), "eu")).isGreaterThan(0.98);
-
-            List<String> running =
-                    Stream.generate(() -> stock.pick().instance()).limit(100).toList();
-
-            assertThat(share(running, "eu")).isCloseTo(0.5, within(0.05));
-        }
-
-        @Test
         void aLargeSiteIsLeftAfterAboutOneFailureOfEachInstance() {
             List<String> all = new ArrayList<>(List.of(hosts("us", 30)));
             all.add("ap");
-            stock.caller.update(all.stream().map(CallerFixture::standby).toList(), 1, stock.now);
+            stock.caller.update(all.stream().map(CallerFixture::standby).toList(), stock.now);
             stock.answer(ERROR, hosts("us", 30));
 
             assertThat(stock.call(200).stream().filter(it -> it.startsWith("us")))
@@ -336,7 +324,7 @@ class CallerTest {
             List<Candidate<String>> all = new ArrayList<>(List.of(standby("us")));
             Stream.of(hosts("eu", instances)).map(CallerFixture::healthy).forEach(all::add);
 
-            stock.caller.update(all, 1, stock.now);
+            stock.caller.update(all, stock.now);
 
             assertThat(share(stock.callFor(ofSeconds(4)), "eu")).isBetween(0.05, 0.2);
             assertThat(share(stock.callFor(ofSeconds(16)), "eu")).isBetween(0.5, 0.7);
@@ -362,15 +350,6 @@ class CallerTest {
             stock.call(500);
 
             assertThat(share(stock.call(2000), "eu")).isGreaterThan(0.99);
-        }
-
-        @Test
-        void ifAllSitesFailAlikeAStandbyStillStandsInForMissingInstances() {
-            stock.caller.update(List.of(healthy("eu"), standby("us")), 2, stock.now);
-            stock.answer(ERROR, "eu", "us");
-            stock.call(500);
-
-            assertThat(share(stock.call(2000), "eu")).isCloseTo(0.5, within(0.05));
         }
 
         @Test
@@ -450,13 +429,6 @@ class CallerTest {
             stock.list(healthy("eu"), standby("us"));
 
             assertThat(stock.call(10, "eu")).containsOnly("eu");
-        }
-
-        @Test
-        void aRetryMayGoToAStandbyThatStandsInForAMissingInstance() {
-            stock.caller.update(List.of(healthy("eu"), standby("us")), 2, stock.now);
-
-            assertThat(stock.call(10, "eu")).containsOnly("us");
         }
 
         @Test
@@ -560,37 +532,12 @@ class CallerTest {
         }
 
         @Test
-        void anEjectionTakesNoApiVersionOfAStandbyOutOfThePreferredOffer() {
-            stock.caller.update(
-                    List.of(
-                            healthy("eu").withApiVersion("1"),
-                            standby("us").withApiVersion("1"),
-                            standby("ap").withApiVersion("2")),
-                    3,
-                    stock.now);
-
-            stock.failToConnect(REFUSED, "eu");
-
-            assertThat(stock.offer(Offer.PREFERRED)).containsExactly("us", "ap");
-        }
-
-        @Test
         void anInstanceThatIsListedTwiceGetsTwiceTheCalls() {
             stock.list(healthy("a"), healthy("b"));
 
             List<String> chosen = Stream.generate(() -> choose("a", "a", "b")).limit(30).toList();
 
             assertThat(Collections.frequency(chosen, "a")).isEqualTo(20);
-        }
-
-        @Test
-        void aWeightDoesNotMakeUpForMissingInstances() {
-            stock.caller.update(List.of(healthy("eu"), standby("us")), 2, stock.now);
-
-            List<String> chosen =
-                    Stream.generate(() -> choose("eu", "us", "eu", "us")).limit(1000).toList();
-
-            assertThat(share(chosen, "us")).isCloseTo(0.5, within(0.05));
         }
 
         @Test
@@ -675,7 +622,7 @@ class CallerTest {
                     Stream.concat(Stream.of(site), Stream.of("ap"))
                             .map(CallerFixture::standby)
                             .toList();
-            stock.caller.update(all, 1, stock.now);
+            stock.caller.update(all, stock.now);
 
             stock.failToConnect(REFUSED, "us-1");
             IntStream.range(0, 5).forEach(round -> stock.check(site));
@@ -778,7 +725,7 @@ class CallerTest {
         @ValueSource(ints = {1, 2, 3, 20})
         void nobodyIsAccusedIfAllInstancesFailTogether(int count) {
             String[] all = hosts("eu", count);
-            stock.caller.update(Stream.of(all).map(CallerFixture::healthy).toList(), 1, stock.now);
+            stock.caller.update(Stream.of(all).map(CallerFixture::healthy).toList(), stock.now);
             stock.callFor(ofMinutes(1));
 
             stock.answer(ERROR, all);
@@ -873,9 +820,6 @@ class CallerTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new CallerFixture(ofSeconds(-1), true))
                 .withMessageContaining("ejection-time");
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> stock.caller.update(List.of(healthy("a")), 0, stock.now))
-                .withMessageContaining("needed");
         assertThatNullPointerException().isThrownBy(() -> healthy(null)).withMessage("instance");
     }
 }

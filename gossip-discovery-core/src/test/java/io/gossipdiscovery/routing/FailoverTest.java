@@ -8,7 +8,6 @@ import static io.gossipdiscovery.model.SiteLink.State.LINKED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.catalog.Sites;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -21,14 +20,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 class FailoverTest {
@@ -42,7 +39,7 @@ class FailoverTest {
     private long now;
 
     @Test
-    void oneLocalInstanceIsEnoughByDefault() {
+    void oneLocalInstanceIsEnough() {
         linkBoth(LINKED, LINKED);
         eu.run(LOCAL_NODE, local(1));
 
@@ -118,16 +115,15 @@ class FailoverTest {
 
     @Test
     void aRemoteInstanceReturnsAfterACheckAndNotByACallThatMayFail() {
-        eu.hold(LINK_NODE, imports("us", 4), link("us", LINKED));
-        runOfSix(2);
+        linkBoth(LINKED, LINKED);
         refuse("us");
 
         now += 120_000 * MILLI;
-        assertThat(calledHosts()).containsOnly("eu-1", "eu-2");
+        assertThat(calledHosts()).containsOnly("ap-1", "ap-2");
 
         check(host -> false);
         now += 20_000 * MILLI;
-        assertThat(explained().instances()).hasSize(6);
+        assertThat(calledHosts()).containsOnly("us-1", "us-2");
     }
 
     @Test
@@ -151,115 +147,15 @@ class FailoverTest {
     }
 
     @Test
-    void aRemoteInstanceStandsInForOneLocalInstanceAtMost() {
-        linkBoth(LINKED, LINKED);
-        runOfSix(1);
-        assertThat(route().failover().orElseThrow().shares())
-                .isEqualTo(Map.of("us", 0.4, "ap", 0.4));
-
-        runOfSix(3);
-        assertThat(route().failover().orElseThrow().text())
-                .isEqualTo("3 of 6 here, 33 % of calls go to us, 17 % of calls go to ap");
-
-        runOfSix(6);
-        assertThat(route().failover()).isEmpty();
-    }
-
-    @Test
-    void nothingSpillsToADisconnectedSite() {
-        linkBoth(DISCONNECTED, DISCONNECTED);
-        runOfSix(2);
-
-        assertThat(hosts()).containsExactly("eu-1", "eu-2");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"0", "-6", "six", "", "99999999999"})
-    void anInvalidMinimumCountsAsOne(String minimum) {
-        linkBoth(LINKED, LINKED);
-        eu.run(LOCAL_NODE, local(1).withMetadata(Map.of(Site.MIN_INSTANCES, minimum)));
-
-        assertThat(hosts()).containsExactly("eu-1");
-    }
-
-    @Test
-    void anotherSiteCannotDrawCallsByItsMetadata() {
-        var greedy = Map.of(Site.MIN_INSTANCES, "500");
-        eu.hold(
-                LINK_NODE,
-                List.of(
-                        imports("us", 1)
-                                .get(0)
-                                .withMetadata(greedy)
-                                .withRemote(new Instance.Remote("us", true, true, 500))),
-                link("us", LINKED));
-        eu.run(LOCAL_NODE, local(1));
-
-        assertThat(hosts()).containsExactly("eu-1");
-    }
-
-    @Test
-    void callersSpreadOverAllRemoteInstances() {
-        Map<String, Integer> callers = new HashMap<>();
-        for (int self = 10; self < 210; self++) {
-            Sites caller = new Sites(self);
-            caller.hold(LINK_NODE, imports("us", 10), link("us", LINKED));
-            caller.run(LOCAL_NODE, ofSix(4));
-            router.route(caller.catalog(), "orders").instances().stream()
-                    .filter(it -> it.host().startsWith("us"))
-                    .forEach(it -> callers.merge(it.host(), 1, Integer::sum));
-        }
-
-        assertThat(callers.values()).hasSize(10).allMatch(it -> it > 20 && it < 60);
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5})
-    void aDistantSiteGetsItsShareAlthoughItIsSlow(int here) {
-        Instance ingress =
-                imports("us", 1).get(0).withRemote(new Instance.Remote("us", true, true, 9));
-        for (List<Instance> there : List.of(imports("us", 9), List.of(ingress))) {
-            eu.hold(LINK_NODE, there, link("us", LINKED));
-            runOfSix(here);
-            assertThat(route().instances())
-                    .extracting(Instance::key)
-                    .hasSize(6)
-                    .doesNotHaveDuplicates();
-
-            List<String> called = call(300, host -> host.startsWith("us") ? 85 : 5, host -> false);
-
-            assertThat(share(called, "us")).isCloseTo((6 - here) / 6.0, within(0.01));
-        }
-    }
-
-    @Test
-    void aSlowInstanceIsComparedWithThoseOfItsOwnSite() {
-        eu.hold(LINK_NODE, imports("us", 4), link("us", LINKED));
-        runOfSix(2);
-        ToIntFunction<String> usual = host -> host.startsWith("us") ? 85 : 5;
-        call(2000, usual, host -> false);
-
-        List<String> called =
-                call(
-                        1000,
-                        host -> host.equals("us-1") ? 600 : usual.applyAsInt(host),
-                        host -> false);
-
-        assertThat(share(called, "eu")).isCloseTo(1 / 3.0, within(0.01));
-        assertThat(share(called, "us-1")).isLessThan(0.05);
-    }
-
-    @Test
     void aSiteWhoseAnswersAreErrorsGetsFewCallsUntilItRecovers() {
-        eu.hold(LINK_NODE, imports("us", 3), link("us", LINKED));
-        runOfSix(3);
+        linkBoth(LINKED, LINKED);
         call(100, host -> 5, host -> host.startsWith("us"));
         assertThat(share(call(500, host -> 5, host -> host.startsWith("us")), "us"))
                 .isLessThan(0.03);
 
         call(5000, host -> 5, host -> false);
 
-        assertThat(share(call(500, host -> 5, host -> false), "us")).isCloseTo(0.5, within(0.02));
+        assertThat(share(call(500, host -> 5, host -> false), "us")).isEqualTo(1);
     }
 
     @ParameterizedTest
@@ -271,17 +167,6 @@ class FailoverTest {
 
         assertThat(share(called, "us")).isCloseTo(weight / 100.0, within(0.02));
         assertThat(hosts()).as("a plain list").containsExactlyInAnyOrder("ap-1", "ap-2");
-    }
-
-    @Test
-    void withoutAnotherSiteTheLocalInstancesTakeTheRest() {
-        linkWithWeights(50, 0);
-        runOfSix(4);
-
-        List<String> called = call(3000, host -> 5, host -> false);
-
-        assertThat(share(called, "us")).isCloseTo(2 / 6.0 / 2, within(0.02));
-        assertThat(share(called, "ap")).isZero();
     }
 
     @Test
@@ -355,7 +240,7 @@ class FailoverTest {
     }
 
     private void update() {
-        caller.update(route().candidates(it -> it), route().needed(), now);
+        caller.update(route().candidates(it -> it), now);
     }
 
     private Route explained() {
@@ -371,16 +256,6 @@ class FailoverTest {
         List<Instance> all =
                 Stream.concat(imports("ap", 2).stream(), imports("us", 2).stream()).toList();
         eu.hold(LINK_NODE, all, link("us", us), link("ap", ap));
-    }
-
-    private void runOfSix(int count) {
-        eu.run(LOCAL_NODE, ofSix(count));
-    }
-
-    private static Instance[] ofSix(int count) {
-        return IntStream.rangeClosed(1, count)
-                .mapToObj(i -> local(i).withMetadata(Map.of(Site.MIN_INSTANCES, "6")))
-                .toArray(Instance[]::new);
     }
 
     private static Instance local(int number) {

@@ -107,7 +107,7 @@ class RouterTest {
     void aCallerExplainsItsEjectionsUntilANewProcessHasTheAddress() {
         Caller<Instance> caller = Caller.create(Target::of, new Random(1)::nextDouble);
         add("up", "up");
-        caller.update(route().candidates(it -> it), 1, 0);
+        caller.update(route().candidates(it -> it), 0);
         caller.start(cart(0), 0).end(REFUSED, 0);
         caller.startChecks(0).forEach(it -> caller.checked(it, Optional.of(REFUSED), 0));
 
@@ -117,7 +117,7 @@ class RouterTest {
 
         generation++;
         set(0, "up");
-        caller.update(route().candidates(it -> it), 1, 0);
+        caller.update(route().candidates(it -> it), 0);
         assertThat(caller.explain(route(), 0).instances()).hasSize(2);
     }
 

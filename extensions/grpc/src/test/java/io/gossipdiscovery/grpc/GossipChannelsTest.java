@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.shared.node.NodeAccess;
@@ -127,17 +126,8 @@ class GossipChannelsTest {
         awaitTurns(channel, "x", "y");
         awaitUnavailable(here, "has no instance to call");
 
-        node.register(a.withMetadata(Map.of("scheme", "grpc", Site.MIN_INSTANCES, "3")));
-        awaitAnswers(channel, "a", "x", "y");
-
-        Instance ingress = node.held().all().get(0);
-        node.held().withdraw(node.held().all().get(1).key());
-        node.held()
-                .hold(
-                        ingress.withRemote(new Instance.Remote("us", true, true, 9)),
-                        Holding.ELSEWHERE);
-        await().until(() -> node.route("orders").toString().contains("ingress"));
-        awaitAnswers(channel, "a", "x");
+        node.register(a);
+        awaitAnswers(channel, "a");
     }
 
     @Test

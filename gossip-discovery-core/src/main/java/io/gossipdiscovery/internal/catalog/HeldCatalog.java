@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * MemberCatalog#ORPHAN_TIME} has passed.
  */
 final class HeldCatalog {
-    static final HeldCatalog EMPTY = new HeldCatalog(Map.of(), List.of(), List.of(), 0, null);
+    static final HeldCatalog EMPTY = new HeldCatalog(Map.of(), List.of(), List.of(), null);
 
     /**
      * Decides which announcement wins if several nodes announce the same instance. The catalog
@@ -76,7 +76,6 @@ final class HeldCatalog {
      */
     private final Map<String, List<CatalogEntry>> entries = new HashMap<>();
 
-    private final long seed;
     private final SiteCatalog sites;
 
     /**
@@ -139,10 +138,8 @@ final class HeldCatalog {
             Map<NodeId, Member> holders,
             List<Copy> possibleOrphans,
             List<EndedLink> possiblyEnded,
-            long seed,
             @Nullable HeldCatalog earlier) {
         this.holders = holders;
-        this.seed = seed;
         for (Member it : holders.values()) {
             for (HeldInstance held : it.held()) {
                 add(new Copy(it.id(), it.isUnresponsive(), it.isFlapping(), held, null, false));
@@ -183,7 +180,7 @@ final class HeldCatalog {
         endedLinks = stillNeeded(possiblyEnded, links);
         endedLinks.forEach(it -> links.add(it.link));
         listed.removeIf(it -> it.site().isEmpty());
-        sites = new SiteCatalog(links, listed, seed, earlier == null ? null : earlier.sites);
+        sites = new SiteCatalog(links, listed, earlier == null ? null : earlier.sites);
     }
 
     /**
@@ -232,10 +229,8 @@ final class HeldCatalog {
      *
      * @param old the previous state of the members that were changed or removed
      * @param changed the new state of the members that were changed or added
-     * @param nextSeed the random seed with which {@link SiteCatalog} shuffles the instances of
-     *     other sites
      */
-    HeldCatalog next(Collection<Member> old, List<Member> changed, long nextSeed) {
+    HeldCatalog next(Collection<Member> old, List<Member> changed) {
         if (old.stream().noneMatch(it -> holders.containsKey(it.id()))
                 && changed.stream().noneMatch(this::concerns)) {
             return this;
@@ -268,7 +263,7 @@ final class HeldCatalog {
                 linksOf(it, false).forEach(link -> nextEnded.add(new EndedLink(link, end, false)));
             }
         }
-        return new HeldCatalog(next, nextOrphans, nextEnded, nextSeed, this);
+        return new HeldCatalog(next, nextOrphans, nextEnded, this);
     }
 
     /**
@@ -313,7 +308,7 @@ final class HeldCatalog {
         List<Copy> rest = orphans.stream().filter(hasEnded.negate()).toList();
         return rest.size() == orphans.size()
                 ? this
-                : new HeldCatalog(holders, rest, endedLinks, seed, this);
+                : new HeldCatalog(holders, rest, endedLinks, this);
     }
 
     /**
@@ -404,7 +399,7 @@ final class HeldCatalog {
                 endedLinks.stream()
                         .map(it -> it.end == end ? new EndedLink(it.link, end, true) : it)
                         .toList();
-        return new HeldCatalog(holders, nextOrphans, nextEnded, seed, this);
+        return new HeldCatalog(holders, nextOrphans, nextEnded, this);
     }
 
     /**

@@ -191,9 +191,8 @@ public final class MemberCatalog implements Catalog {
         // Ignore members that have only changed their position in the list.
         changed.removeIf(member -> old.remove(member.id(), member));
 
-        long seed = after.isEmpty() ? 0 : after.get(0).id().address().hashCode();
         HeldCatalog nextHeld =
-                held.next(old.values(), changed, seed).withoutReplacedOrphans(changed, after);
+                held.next(old.values(), changed).withoutReplacedOrphans(changed, after);
 
         Edit nextOwn = new Edit(own);
         old.values().forEach(nextOwn::remove);

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -60,21 +59,13 @@ final class SiteCatalog {
      *
      * @param imports the instances of other sites, sorted by key. Those of a site to which there is
      *     no link are left out
-     * @param seed the random seed for shuffling each site's instances. It differs between nodes, so
-     *     that they do not all call the same ones
      */
-    SiteCatalog(
-            List<Site.Link> links,
-            List<CatalogEntry> imports,
-            long seed,
-            @Nullable SiteCatalog earlier) {
+    SiteCatalog(List<Site.Link> links, List<CatalogEntry> imports, @Nullable SiteCatalog earlier) {
         Map<Optional<String>, List<CatalogEntry>> bySite =
                 imports.stream().collect(Collectors.groupingBy(CatalogEntry::site));
         List<Site> found = new ArrayList<>();
         for (Site site : sitesOf(links)) {
-            found.add(
-                    addImports(
-                            site, bySite.getOrDefault(Optional.of(site.name()), List.of()), seed));
+            found.add(addImports(site, bySite.getOrDefault(Optional.of(site.name()), List.of())));
         }
         sites = reuse(found, earlier == null ? null : earlier.sites);
         List<Site.Link> inOrder = sites.stream().flatMap(it -> it.links().stream()).toList();
@@ -117,7 +108,7 @@ final class SiteCatalog {
      * Adds the instances of another site to the lookup maps, and returns a copy of the site that
      * lists the names of their services.
      */
-    private Site addImports(Site site, List<CatalogEntry> imports, long seed) {
+    private Site addImports(Site site, List<CatalogEntry> imports) {
         boolean isLinked = site.state() == SiteLink.State.LINKED;
         List<CatalogEntry> entries = imports.stream().map(it -> withStatus(it, isLinked)).toList();
         List<String> names = new ArrayList<>();
@@ -126,9 +117,6 @@ final class SiteCatalog {
             if (add(byQualifiedName, name.toLowerCase(Locale.ROOT), entry) == 1) {
                 names.add(name);
             }
-        }
-        for (CatalogEntry entry :
-                entries.stream().sorted(Comparator.comparingLong(it -> rank(it, seed))).toList()) {
             String service = entry.instance().key().service();
             add(byService, service, entry);
             if (remoteOf(entry).isFailover()) {
@@ -157,10 +145,6 @@ final class SiteCatalog {
 
     private static Instance.Remote remoteOf(CatalogEntry entry) {
         return entry.instance().remote().orElseThrow();
-    }
-
-    private static long rank(CatalogEntry entry, long seed) {
-        return new SplittableRandom(seed << 32 ^ entry.instance().id().hashCode()).nextLong();
     }
 
     private static void reuseLists(

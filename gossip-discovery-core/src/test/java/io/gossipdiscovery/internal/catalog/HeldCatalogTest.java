@@ -197,12 +197,12 @@ class HeldCatalogTest {
     @Test
     void anEjectionOutlastsAChangeOfTheHolderButNotANewRegistration() {
         Caller<Instance> caller = Caller.create(Target::of, () -> 0);
-        caller.update(candidates(holder(B, copy(DB, 1))), 1, 0);
+        caller.update(candidates(holder(B, copy(DB, 1))), 0);
         caller.start(DB, 0).end(ConnectionFailure.REFUSED, 0);
 
-        caller.update(candidates(holder(A, copy(DB, 1))), 1, 1);
+        caller.update(candidates(holder(A, copy(DB, 1))), 1);
         assertThat(caller.isEnough(List.of(DB), List.of(), 1)).isFalse();
-        caller.update(candidates(holder(A, copy(DB, 3))), 1, 2);
+        caller.update(candidates(holder(A, copy(DB, 3))), 2);
         assertThat(caller.isEnough(List.of(DB), List.of(), 2)).isTrue();
     }
 

@@ -1,13 +1,16 @@
 package io.gossipdiscovery.spring.spi;
 
 import io.gossipdiscovery.annotation.UnstableApi;
+import io.gossipdiscovery.routing.Candidate;
 
+import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 
 import reactor.core.publisher.Mono;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -28,20 +31,20 @@ public interface RegistryMerger {
     String ID_KEY = "gossip-id";
 
     /**
-     * Returns a supplier of one service's merged instances. The load balancer invokes it for every
-     * request, and it may block.
+     * Returns a supplier of one service's merged instances, each with its priority. The load
+     * balancer invokes it for every request, and it may block.
      *
      * @param primary the application's discovery client
      * @param cacheTime how long the supplier may cache the other registry's instances
      * @return empty if {@code primary} does not combine gossip with another registry
      */
-    Optional<Supplier<Candidates>> source(
+    Optional<Supplier<List<Candidate<ServiceInstance>>>> source(
             DiscoveryClient primary, String service, Duration cacheTime);
 
     /**
      * Does the same as {@link #source} for reactive calls. Each subscription to the result looks
      * the instances up.
      */
-    Optional<Mono<Candidates>> reactiveSource(
+    Optional<Mono<List<Candidate<ServiceInstance>>>> reactiveSource(
             ReactiveDiscoveryClient primary, String service, Duration cacheTime);
 }

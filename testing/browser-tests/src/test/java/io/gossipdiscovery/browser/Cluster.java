@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static java.lang.Boolean.TRUE;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.shared.node.MemoryNetwork;
 import io.gossipdiscovery.internal.shared.node.NodeAccess;
@@ -226,15 +225,6 @@ final class Cluster implements AutoCloseable {
             Instance instance = Instance.of(service, service + "-" + i, host, 8080);
             hold(id, instance.withRemote(remote), Holding.ELSEWHERE);
         }
-    }
-
-    /** Lets an instance say how many its service needs in this site. */
-    void need(String id, int instances) {
-        GossipDiscovery member = members.get(id);
-        Instance instance = member.registered().get(0);
-        Map<String, String> metadata = new HashMap<>(instance.metadata());
-        metadata.put(Site.MIN_INSTANCES, Integer.toString(instances));
-        member.register(instance.withMetadata(metadata));
     }
 
     /** Adds a fact to the settings of an instance's member. */

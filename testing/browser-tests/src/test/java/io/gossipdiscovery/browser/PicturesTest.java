@@ -94,12 +94,11 @@ class PicturesTest {
     }
 
     @Test
-    void spillOverAndADisconnectedSite() throws IOException {
+    void failoverAndADisconnectedSite() throws IOException {
         cluster.start("cart", "1.14.2", 1, 6);
         cluster.start("edge", "1.2.0", 1, 2);
-        cluster.start("orders", "2.4.0", 1, 6);
-        cluster.awaitCallable(15);
-        cluster.need("orders-1", 6);
+        cluster.start("orders", "2.4.0", 1, 2);
+        cluster.awaitCallable(11);
         for (String edge : List.of("edge-1", "edge-2")) {
             cluster.link(edge, "west", SiteLink.State.LINKED, "");
             cluster.link(edge, "south", SiteLink.State.DISCONNECTED, "south uses another key");
@@ -109,9 +108,9 @@ class PicturesTest {
         }
         browser.open(cluster.url("/actuator/gossip"));
 
-        List.of("orders-3", "orders-4", "orders-5", "orders-6").forEach(cluster::kill);
+        List.of("orders-1", "orders-2").forEach(cluster::kill);
 
-        browser.await(".counts", "4 dead");
+        browser.await(".counts", "2 dead");
         cluster.awaitAgreement();
         browser.await(".counts", "agree");
         save("sites", "body", ".sites");

@@ -23,10 +23,9 @@ class SitesOnThePageTest {
     }
 
     @Test
-    void thePageFollowsSpillOverFailoverAndADisconnectedSite() {
+    void thePageFollowsFailoverAndADisconnectedSite() {
         cluster.start("edge", "1.0.0", 1, 1);
         cluster.start("orders", "2.4.0", 1, 3);
-        cluster.need("orders-1", 3);
         browser.open(cluster.url("/actuator/gossip"));
         browser.await("main:not(:has(#sites))", "3 services are up. 5 instances can be called.");
 
@@ -50,14 +49,10 @@ class SitesOnThePageTest {
         cluster.link("edge-1", "west", State.LINKED, "");
         cluster.kill("orders-2");
         cluster.kill("orders-3");
-        browser.await("h1:not(.alarm)", "orders spills over to west.");
-        browser.await(".large-tiles", "1 of 3 here, 67 % of calls go to west");
-        browser.await(".sites", "2 in use, 4 on standby");
-        assertThat(browser.accessibilityProblems()).isEmpty();
-
         cluster.leave("orders-1");
         browser.await("h1:not(.alarm)", "orders fails over to west.");
         browser.await(".large-tiles", "None here, all calls go to west");
+        assertThat(browser.accessibilityProblems()).isEmpty();
 
         browser.search("ledger");
         browser.await("h1", "Found 1 imported service.");

@@ -41,7 +41,7 @@ public final class SitesDemonstration {
             """
 
             Press a key, then Enter, and watch the page:
-              k  kill an instance in east. Once: spill-over. Twice: failover
+              k  kill an instance in east. Without any, the calls fail over
               n  start a new instance in east: the way back
               l  kill the link node of west, so that the site is disconnected. Again: start it
               c  count where 20 calls go
@@ -212,8 +212,7 @@ public final class SitesDemonstration {
                 inEast.getLast(),
                 east,
                 "--spring.profiles.active=orders",
-                "--gossip.discovery.bind.port=0",
-                "--gossip.discovery.sites.min-instances=2");
+                "--gossip.discovery.bind.port=0");
         return inEast.getLast();
     }
 

@@ -45,18 +45,15 @@ class SitesGuideIT extends GuideWalkthrough {
         shop.awaitAnswersFrom(WEST);
         caller.check(page.block("gossip sites west"));
 
-        on("10.1.0.11")
-                .startApplication(
-                        "orders", Set.of(STARTER), east, page.block("min-instances").text());
-        shop.awaitAnswersFrom(EAST, WEST);
         restartWithWeight(firstLink, on("10.2.0.1"));
         restartWithWeight(secondLink, on("10.2.0.2"));
+        on("10.2.0.1").run(page.block("echo 0"));
         eventually(
                 () ->
                         assertThat(caller.run(page.block("gossip sites --")))
-                                .contains("1 of 2 here, 50 %"));
+                                .contains("west is drained"));
 
-        on("10.2.0.1").run(page.block("echo 0"));
+        on("10.1.0.11").startApplication("orders", Set.of(STARTER), east);
         shop.awaitAnswersFrom(EAST);
         shop.assertNoCallFailed();
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -50,7 +49,7 @@ class SitesBesideRegistryTest {
     }
 
     @Test
-    void remoteInstancesFillOnlyThePlacesThatBothRegistriesLeave() {
+    void anotherSiteGetsCallsOnlyIfNeitherRegistryHasAWorkingInstance() {
         node.held()
                 .announce(
                         new SiteLink(
@@ -71,11 +70,6 @@ class SitesBesideRegistryTest {
         assertThat(ids("orders")).containsExactly("old");
         assertThat(ids("orders--eu")).containsExactly("old");
         assertThat(ids("orders--us")).containsExactly("far");
-
-        hold(
-                Instance.of("orders", "near", "127.0.0.1", 2)
-                        .withMetadata(Map.of(Site.MIN_INSTANCES, "3")));
-        assertThat(ids("orders")).containsExactly("old", "near", "far--us");
 
         // Both registries list the only local instance, which has failed.
         Instance near = Instance.of("orders", "near", "127.0.0.1", 2);

@@ -67,7 +67,7 @@ interface Balancer {
         public void update(List<Server> servers) {
             List<Candidate<Server>> candidates =
                     servers.stream().map(it -> Candidate.of(it, Priority.HEALTHY)).toList();
-            caller.update(candidates, 1, timeline.nanos());
+            caller.update(candidates, timeline.nanos());
         }
 
         @Override

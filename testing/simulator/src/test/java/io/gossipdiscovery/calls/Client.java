@@ -117,7 +117,7 @@ interface Client {
                     route.candidates(it -> registry.endpointOf(it).copy()).stream()
                             .map(this::describe)
                             .toList();
-            caller.update(candidates, route.needed(), timeline.nanos());
+            caller.update(candidates, timeline.nanos());
         }
 
         private Candidate<Endpoint> describe(Candidate<Endpoint> candidate) {

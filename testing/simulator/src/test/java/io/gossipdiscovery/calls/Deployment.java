@@ -16,14 +16,13 @@ record Deployment(long seed, Layout layout, Clients clients, Trouble trouble) {
      * Where the service runs.
      *
      * @param local the number of instances in the site of the callers
-     * @param needed below this number of local instances, those of other sites stand in
      * @param zones the local instances are spread over this many zones. If there are several, each
      *     caller prefers its own
      * @param standbys the other sites, in the order of failover
      * @param unlisted the number of further local instances that only gossip knows, but not the
      *     other registry of a migration
      */
-    record Layout(int local, int needed, int zones, List<Standby> standbys, int unlisted) {}
+    record Layout(int local, int zones, List<Standby> standbys, int unlisted) {}
 
     /** Another site. If it has an ingress, callers see that in place of its instances. */
     record Standby(int instances, boolean hasIngress) {}

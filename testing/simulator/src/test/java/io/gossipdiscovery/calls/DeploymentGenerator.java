@@ -46,7 +46,7 @@ final class DeploymentGenerator {
                         new Standby(local + dice.whole(0, 4), dice.chance(0.5)));
         return new Deployment(
                 seed,
-                new Layout(local, dice.chance(0.5) ? local : 1, 1, standbys, 0),
+                new Layout(local, 1, standbys, 0),
                 generator.drawClients(10, Retries.NONE, Rule.NONE),
                 new Trouble(
                         local, Victims.FIRST_STANDBY, Symptom.ANSWERS_502, 1, SECONDS, SECONDS));
@@ -60,9 +60,8 @@ final class DeploymentGenerator {
                 Stream.generate(() -> new Standby(dice.whole(1, 8), dice.chance(0.4)))
                         .limit(sites)
                         .toList();
-        int needed = sites > 0 && dice.chance(0.5) ? dice.whole((local + 1) / 2, local) : 1;
         int unlisted = sites == 0 && dice.chance(0.5) ? dice.whole(1, local) : 0;
-        return new Layout(local, needed, zones, standbys, unlisted);
+        return new Layout(local, zones, standbys, unlisted);
     }
 
     private Retries drawRetries() {

@@ -2,7 +2,6 @@ package io.gossipdiscovery.calls;
 
 import io.gossipdiscovery.calls.Deployment.Layout;
 import io.gossipdiscovery.calls.Deployment.Standby;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.catalog.MemberCatalog;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.HeldInstance;
@@ -79,8 +78,7 @@ final class Registry {
             if (!endpoint.isLocal()) {
                 imports.add(new HeldInstance(imported(endpoint), Holding.ELSEWHERE, 1, false));
             } else if (!endpoint.isListed() || endpoint.number() < layout.local() - departed) {
-                Map<String, String> metadata = Map.of(Site.MIN_INSTANCES, "" + layout.needed());
-                List<Instance> own = List.of(instanceOf(endpoint).withMetadata(metadata));
+                List<Instance> own = List.of(instanceOf(endpoint));
                 members.add(member(endpoint.number(), NodeMetadata.first(Map.of()).next(own)));
             }
         }

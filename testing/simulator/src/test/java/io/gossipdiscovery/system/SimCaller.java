@@ -58,7 +58,7 @@ final class SimCaller {
     Optional<Program> call(String service) {
         Caller<CatalogEntry> caller = Objects.requireNonNull(callers.get(service));
         Route route = route(service);
-        caller.update(route.candidates(), route.needed(), process.nanoTime());
+        caller.update(route.candidates(), process.nanoTime());
         List<Target> tried = new ArrayList<>();
         Optional<Program> reached = attempt(caller, tried);
         return reached.isPresent() || tried.isEmpty() ? reached : attempt(caller, tried);

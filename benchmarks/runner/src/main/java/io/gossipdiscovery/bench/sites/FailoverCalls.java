@@ -22,18 +22,13 @@ import java.util.stream.IntStream;
 
 /**
  * A Spring application in eu calls orders 200 times a second, half with GET and half with POST. The
- * instances in eu are stopped, killed, or too few. us has six.
+ * instances in eu are stopped or killed. us has six.
  */
 final class FailoverCalls implements Benchmark {
-    private static final int NEEDED = 6;
     private static final int[] REMOTE = {3, 4, 5, 6, 7, 8};
     private static final int CALLER = 50;
     private static final Duration RAMP_UP = Duration.ofSeconds(10);
     private static final Duration AROUND_A_FAULT = Duration.ofSeconds(3);
-    private static final Duration SHARE_TIME = Duration.ofSeconds(7);
-
-    /** An instance that starts during a failover reaches its full share of calls in 20 seconds. */
-    private static final Duration SLOW_START = Duration.ofSeconds(21);
 
     private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
     private final List<ChildProcess> applications = new ArrayList<>();
@@ -65,9 +60,6 @@ final class FailoverCalls implements Benchmark {
             RealCluster.pause(RAMP_UP);
             rows.addAll(endAll(sites, "stopped", ChildProcess::terminate));
             rows.addAll(endAll(sites, "killed", ChildProcess::kill));
-            for (int here = 1; here < NEEDED; here++) {
-                rows.add(share(sites, here));
-            }
         } finally {
             applications.forEach(ChildProcess::close);
         }
@@ -75,7 +67,7 @@ final class FailoverCalls implements Benchmark {
     }
 
     private static void link(Sites sites) {
-        sites.start("eu", 1, 2, 3, 4, 5, 6, 7);
+        sites.start("eu", 1, 2);
         sites.start("us", IntStream.rangeClosed(1, 8).toArray());
         sites.awaitStarted();
         sites.register("us", "orders", REMOTE);
@@ -139,29 +131,6 @@ final class FailoverCalls implements Benchmark {
                 all.size(),
                 failed.stream().filter(call -> call.due < begin).count(),
                 later.isEmpty() ? "" : ", others began after " + later);
-    }
-
-    private Row share(Sites sites, int here) {
-        int node = 2 + here;
-        sites.ask("eu", node, "register " + node + " orders " + NEEDED);
-        sites.await(
-                "eu",
-                listed("orders"),
-                sites.hosts("eu", IntStream.rangeClosed(3, node).toArray()));
-        RealCluster.pause(SLOW_START);
-        long begin = System.nanoTime();
-        RealCluster.pause(SHARE_TIME);
-        // By their end: remote calls take longer, so more of the latest ones are still running.
-        List<Call> ended = calls.stream().filter(call -> call.end >= begin).toList();
-        double measured = 100.0 * ended.stream().filter(Call::isRemote).count() / ended.size();
-        double right = 100.0 * (NEEDED - here) / NEEDED;
-        return Row.of(
-                here + " of " + NEEDED + " instances here: calls that go to us",
-                "%.1f %% of %d, an error of %.1f points; %d failed",
-                measured,
-                ended.size(),
-                Math.abs(measured - right),
-                ended.stream().filter(call -> !call.isOk).count());
     }
 
     private ChildProcess startApplication(Sites sites, int node, String... properties) {

@@ -34,8 +34,7 @@ final class LinkProperties {
             ConfigurationPropertyName.of("gossip.discovery.sites");
     private static final ConfigurationPropertyName LINKS = ROOT.append("links");
     private static final List<String> NAMES =
-            Stream.concat(SiteSettings.SITE_NAMES.stream(), Stream.of("enabled", "min-instances"))
-                    .toList();
+            Stream.concat(SiteSettings.SITE_NAMES.stream(), Stream.of("enabled")).toList();
     private static final List<String> LISTS = List.of("url", "export", "import", "failover");
 
     private final Environment environment;

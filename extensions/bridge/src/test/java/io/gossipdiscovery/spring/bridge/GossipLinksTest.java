@@ -164,7 +164,6 @@ class GossipLinksTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "min-instances=6",
                 "name=eu;links[0].site=us;enabled=false",
                 "name=eu;links[0].site=us;listen=0.0.0.0:7950",
                 "name=eu;links[0].site=us;links[1].url=http://link.us.example.com"

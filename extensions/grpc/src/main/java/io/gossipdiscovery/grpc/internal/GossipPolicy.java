@@ -44,7 +44,6 @@ final class GossipPolicy extends LoadBalancer {
 
     private Map<EquivalentAddressGroup, Server> servers = Map.of();
     private List<Candidate<Server>> candidates = List.of();
-    private int needed = 1;
     private boolean isUpdating;
 
     /** The node whose diagnostics currently monitor this channel for failing calls, or null. */
@@ -72,7 +71,6 @@ final class GossipPolicy extends LoadBalancer {
         Map<EquivalentAddressGroup, Server> before = new HashMap<>(servers);
         servers = new HashMap<>();
         candidates = new ArrayList<>();
-        needed = latest.needed();
         for (Candidate<EquivalentAddressGroup> it : latest.candidates()) {
             Server server =
                     servers.computeIfAbsent(
@@ -137,8 +135,8 @@ final class GossipPolicy extends LoadBalancer {
                 candidates.stream()
                         .filter(it -> it.instance().state == ConnectivityState.READY)
                         .toList();
-        unaryCalls.update(ready, needed, System.nanoTime());
-        streams.update(ready, needed, System.nanoTime());
+        unaryCalls.update(ready, System.nanoTime());
+        streams.update(ready, System.nanoTime());
         // Find the highest-priority server whose connection has not failed. If no server of that
         // priority is ready yet, calls wait instead of going to a lower priority.
         Candidate<Server> best =

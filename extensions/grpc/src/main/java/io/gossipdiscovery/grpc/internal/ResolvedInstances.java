@@ -23,8 +23,6 @@ import java.util.stream.Collectors;
  *
  * @param groups the addresses of the preferred instances, for gRPC's standard policies
  * @param candidates the instances of all priorities, for {@link GossipPolicy}
- * @param needed the minimum number of instances that the service should have in the local cluster.
- *     If it has fewer, some of the calls go to instances in linked clusters
  * @param problem why no instance was found, or an empty string
  * @param isComplete false if the lookup should be retried even without a catalog change, for
  *     example after a DNS failure
@@ -32,7 +30,6 @@ import java.util.stream.Collectors;
 record ResolvedInstances(
         List<EquivalentAddressGroup> groups,
         List<Candidate<EquivalentAddressGroup>> candidates,
-        int needed,
         String problem,
         boolean isComplete) {
 
@@ -43,7 +40,7 @@ record ResolvedInstances(
     private static final int MAX_NAMED = 5;
 
     static ResolvedInstances none(String problem, boolean isComplete) {
-        return new ResolvedInstances(List.of(), List.of(), 1, problem, isComplete);
+        return new ResolvedInstances(List.of(), List.of(), problem, isComplete);
     }
 
     /** Wraps the addresses from a resolver other than gossip, treating all of them as healthy. */
@@ -51,7 +48,6 @@ record ResolvedInstances(
         return new ResolvedInstances(
                 groups,
                 groups.stream().map(it -> Candidate.of(it, Priority.HEALTHY)).toList(),
-                1,
                 "",
                 true);
     }
@@ -80,11 +76,7 @@ record ResolvedInstances(
         }
         if (!groups.isEmpty()) {
             return new ResolvedInstances(
-                    groups.stream().distinct().toList(),
-                    candidates,
-                    route.needed(),
-                    "",
-                    isComplete);
+                    groups.stream().distinct().toList(), candidates, "", isComplete);
         }
         for (var leftOut : List.of(route.leftOut(), route.remoteLeftOut())) {
             leftOut.forEach((entry, reason) -> reasons.add(explain(entry.instance(), reason)));

@@ -4,13 +4,14 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.gossipdiscovery.spring.spi.Candidates;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
@@ -22,6 +23,7 @@ import reactor.core.publisher.Mono;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -74,7 +76,7 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
     }
 
     @Override
-    public Optional<Supplier<Candidates>> source(
+    public Optional<Supplier<List<Candidate<ServiceInstance>>>> source(
             DiscoveryClient primary, String service, Duration cacheTime) {
         return primary instanceof CompositeDiscoveryClient composite
                         && CollectionUtils.firstElement(composite.getDiscoveryClients())
@@ -84,7 +86,7 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
     }
 
     @Override
-    public Optional<Mono<Candidates>> reactiveSource(
+    public Optional<Mono<List<Candidate<ServiceInstance>>>> reactiveSource(
             ReactiveDiscoveryClient primary, String service, Duration cacheTime) {
         return primary instanceof ReactiveCompositeDiscoveryClient composite
                         && CollectionUtils.firstElement(composite.getDiscoveryClients())

@@ -4,11 +4,9 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.shared.LruMap;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Candidate;
-import io.gossipdiscovery.routing.Failover;
 import io.gossipdiscovery.routing.Priority;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
-import io.gossipdiscovery.spring.spi.Candidates;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -42,7 +40,7 @@ import java.util.stream.Stream;
  *   <li>The registry has never listed it, and no other instance is available.
  * </ul>
  *
- * <p>Instances of other sites are added only if the merged list has too few local instances.
+ * <p>Instances of other sites are added only if the merged list has no local instance.
  */
 final class InstanceListMerger {
     /**
@@ -101,7 +99,7 @@ final class InstanceListMerger {
     }
 
     /** Returns the instances of all priorities, for the load balancer. */
-    Candidates candidates(
+    List<Candidate<ServiceInstance>> candidates(
             String service,
             InstanceMatcher matcher,
             @Nullable List<ServiceInstance> theirs,
@@ -229,7 +227,7 @@ final class InstanceListMerger {
             return their != null && useTheirs ? their : ours;
         }
 
-        Candidates candidates() {
+        List<Candidate<ServiceInstance>> candidates() {
             Map<CatalogEntry, Candidate<CatalogEntry>> inGossip = new LinkedHashMap<>();
             matcher.route.candidates().forEach(it -> inGossip.put(it.instance(), it));
             inGossip.keySet().removeAll(inDoubt);
@@ -264,7 +262,7 @@ final class InstanceListMerger {
                                     Candidate.of(it, Priority.LAST_RESORT)
                                             .withPriority(
                                                     Priority.LAST_RESORT, Integer.MAX_VALUE)));
-            return new Candidates(all, matcher.route.needed());
+            return List.copyOf(all);
         }
 
         /**
@@ -289,10 +287,11 @@ final class InstanceListMerger {
         }
 
         void addRemote(List<ServiceInstance> ours) {
-            int needed = matcher.route.failover().map(Failover::needed).orElse(1);
-            int places = merged.isEmpty() ? ours.size() : needed - merged.size();
+            if (!merged.isEmpty()) {
+                return;
+            }
             for (int i = 0; i < ours.size(); i++) {
-                if (matcher.route.entries().get(i).site().isPresent() && places-- > 0) {
+                if (matcher.route.entries().get(i).site().isPresent()) {
                     merged.add(ours.get(i));
                 }
             }

@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.migration;
 import io.gossipdiscovery.internal.shared.TextSanitizer;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-import io.gossipdiscovery.spring.spi.Candidates;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,7 +52,7 @@ final class MergedListCache {
             InstanceMatcher matcher,
             @Nullable List<ServiceInstance> theirs,
             long nanos,
-            Candidates candidates) {}
+            List<Candidate<ServiceInstance>> candidates) {}
 
     private volatile @Nullable Merged merged;
 
@@ -71,9 +70,8 @@ final class MergedListCache {
     private final AtomicBoolean isFailing = new AtomicBoolean();
 
     /** Wraps statically configured instances as load balancer candidates, all marked as healthy. */
-    static Candidates fixed(List<ServiceInstance> instances) {
-        return new Candidates(
-                instances.stream().map(it -> Candidate.of(it, Priority.HEALTHY)).toList(), 1);
+    static List<Candidate<ServiceInstance>> fixed(List<ServiceInstance> instances) {
+        return instances.stream().map(it -> Candidate.of(it, Priority.HEALTHY)).toList();
     }
 
     MergedListCache(GossipRegistryMerger merger, InstanceListMerger merge, Duration kept) {
@@ -144,7 +142,8 @@ final class MergedListCache {
      * use by the load balancer. The result is reused for up to a second, unless either list
      * changes.
      */
-    Candidates candidates(String service, @Nullable List<ServiceInstance> theirs) {
+    List<Candidate<ServiceInstance>> candidates(
+            String service, @Nullable List<ServiceInstance> theirs) {
         InstanceMatcher matcher = merger.awaitMatcher(service);
         long now = System.nanoTime();
         Merged last = merged;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.migration;
 
+import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
-import io.gossipdiscovery.spring.spi.Candidates;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -55,7 +55,7 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
      * Returns a supplier of merged instances for one service's load balancer. It caches the other
      * registry's response for {@code cacheTime}.
      */
-    Supplier<Candidates> source(String service, Duration cacheTime) {
+    Supplier<List<Candidate<ServiceInstance>>> source(String service, Duration cacheTime) {
         MergedListCache cache = merger.newLists(clients.prefersGossip(), cacheTime);
         return () ->
                 find(
@@ -63,7 +63,7 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
                         cache,
                         MergedListCache::fixed,
                         theirs -> cache.candidates(service, theirs),
-                        it -> it.all().isEmpty());
+                        List::isEmpty);
     }
 
     @Override

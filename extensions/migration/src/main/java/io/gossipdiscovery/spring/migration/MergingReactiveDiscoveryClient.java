@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.migration;
 
+import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
-import io.gossipdiscovery.spring.spi.Candidates;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -61,7 +61,7 @@ final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryCli
      * Returns a publisher of merged instances for one service's load balancer. It caches the other
      * registry's response for {@code cacheTime}.
      */
-    Mono<Candidates> source(String service, Duration cacheTime) {
+    Mono<List<Candidate<ServiceInstance>>> source(String service, Duration cacheTime) {
         MergedListCache cache = merger.newLists(clients.prefersGossip(), cacheTime);
         return Mono.defer(
                         () ->
@@ -70,7 +70,7 @@ final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryCli
                                         cache,
                                         MergedListCache::fixed,
                                         theirs -> cache.candidates(service, theirs),
-                                        it -> it.all().isEmpty()))
+                                        List::isEmpty))
                 .defaultIfEmpty(MergedListCache.fixed(List.of()));
     }
 

@@ -253,7 +253,7 @@ class InstanceListMergerTest {
     private List<String> priorities(ServiceInstance... theirs) {
         InstanceMatcher index =
                 new InstanceMatcher("stock", Router.create().route(catalog(), "stock"));
-        return merge.candidates("STOCK", index, List.of(theirs), nowNanos).all().stream()
+        return merge.candidates("STOCK", index, List.of(theirs), nowNanos).stream()
                 .map(it -> it.instance().getHost() + " " + it.priority())
                 .toList();
     }

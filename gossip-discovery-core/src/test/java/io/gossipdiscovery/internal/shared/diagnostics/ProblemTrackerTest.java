@@ -415,7 +415,7 @@ class ProblemTrackerTest {
 
     private Optional<Call<Instance>> pick() {
         Route route = router.route(catalog, "orders");
-        caller.update(route.candidates(it -> it), route.needed(), now);
+        caller.update(route.candidates(it -> it), now);
         return caller.pick(List.of(), now);
     }
 

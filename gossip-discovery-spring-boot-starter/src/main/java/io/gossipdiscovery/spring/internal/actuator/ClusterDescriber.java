@@ -147,8 +147,7 @@ final class ClusterDescriber {
                     CallStatistics seen = statistics.get(target);
                     if (seen != null && shown.add(target)) {
                         // Statistics are kept per address, so report them only for the first entry
-                        // with this address. The address of another site's ingress proxy can occur
-                        // several times in a route.
+                        // with this address.
                         figures.put(Key.of(entry), new Figures(entry, seen));
                     }
                 };

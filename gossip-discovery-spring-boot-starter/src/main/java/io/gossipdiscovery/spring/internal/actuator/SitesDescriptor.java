@@ -165,14 +165,14 @@ public record SitesDescriptor(
     /**
      * Describes how many of the calls to a service fail over to other sites.
      *
-     * @param text a summary such as "2 of 6 here, 67 % of calls go to west"
+     * @param text a summary such as "2 here, but 67 % of calls go to west"
      * @param here number of instances of this site that get calls
      * @param shares the fraction of the calls, from 0 to 1, that each other site gets
      * @param lastResort whether the instances that get the calls are only a last resort, for
      *     example because their site is disconnected
      */
     public record FailoverDescriptor(
-            String text, int here, int needed, Map<String, Double> shares, boolean lastResort) {
+            String text, int here, Map<String, Double> shares, boolean lastResort) {
         /**
          * Describes the failover of a route, or returns empty if all its calls stay in this site.
          */
@@ -181,11 +181,7 @@ public record SitesDescriptor(
                     .map(
                             it ->
                                     new FailoverDescriptor(
-                                            it.text(),
-                                            it.here(),
-                                            it.needed(),
-                                            it.shares(),
-                                            route.isFallback()));
+                                            it.text(), it.here(), it.shares(), route.isFallback()));
         }
     }
 }

@@ -11,7 +11,6 @@ import io.gossipdiscovery.routing.Target;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.Choice;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.LoadBalancer;
-import io.gossipdiscovery.spring.spi.Candidates;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -39,13 +38,12 @@ public final class ServiceCaller {
 
     /**
      * The object from which the load balancer's instances were last built: a {@link Route}, an
-     * {@link OtherList} or {@link Candidates}. Rebuilding is skipped while this input stays the
-     * same.
+     * {@link OtherList} or a merged list. Rebuilding is skipped while this input stays the same.
      */
     private volatile @Nullable Object source;
 
     private @Nullable String zone;
-    private Candidates candidates = new Candidates(List.of(), 1);
+    private List<Candidate<ServiceInstance>> candidates = List.of();
 
     /**
      * The instances that another discovery client has returned for the service. The {@code route}
@@ -90,7 +88,7 @@ public final class ServiceCaller {
      */
     public synchronized boolean isPlaintextAmongTls(Target address) {
         List<Target> secure =
-                candidates.all().stream()
+                candidates.stream()
                         .map(Candidate::instance)
                         .filter(ServiceInstance::isSecure)
                         .map(ServiceCaller::targetOf)
@@ -113,7 +111,7 @@ public final class ServiceCaller {
         if (source != route) {
             synchronized (this) {
                 if (source != route) {
-                    update(new Candidates(candidatesOf(route), route.needed()));
+                    update(candidatesOf(route));
                     source = route;
                 }
             }
@@ -139,7 +137,7 @@ public final class ServiceCaller {
                     .filter(it -> !it.site().isEmpty() || isListedImport(it.instance(), listed))
                     .forEach(all::add);
         }
-        update(new Candidates(all, 1));
+        update(all);
         source = new OtherList(List.copyOf(listed), latest.route);
     }
 
@@ -150,7 +148,7 @@ public final class ServiceCaller {
     /**
      * Updates the {@link Caller} with the merged instances of both registries during a migration.
      */
-    public synchronized void useMerged(Candidates merged) {
+    public synchronized void useMerged(List<Candidate<ServiceInstance>> merged) {
         if (!merged.equals(source)) {
             update(merged);
             source = merged;
@@ -161,14 +159,13 @@ public final class ServiceCaller {
         return route.candidates(it -> GossipServiceInstance.of(service, it));
     }
 
-    private void update(Candidates latest) {
+    private void update(List<Candidate<ServiceInstance>> latest) {
         candidates = latest;
         caller.update(
-                latest.all().stream()
+                latest.stream()
                         .filter(it -> it.instance().getPort() != 0)
                         .map(this::withMetadata)
                         .toList(),
-                latest.needed(),
                 System.nanoTime());
     }
 

@@ -137,8 +137,8 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
 
     /**
      * Filters the instances through the application's supplier chain. The chain first gets only the
-     * preferred instances. If too few pass, it gets all instances that accept connections, and if
-     * none pass at all, it gets every instance.
+     * preferred instances. If no healthy one passes, it gets all instances that accept connections,
+     * and if none pass at all, it gets every instance.
      */
     private Mono<List<ServiceInstance>> applyRules(Question question) {
         return applyRules(question, Offer.PREFERRED)

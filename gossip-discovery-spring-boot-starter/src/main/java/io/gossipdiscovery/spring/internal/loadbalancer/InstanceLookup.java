@@ -1,12 +1,12 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Offer;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
 import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.gossipdiscovery.spring.spi.Candidates;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
 
 import org.jspecify.annotations.Nullable;
@@ -179,7 +179,7 @@ public final class InstanceLookup {
      */
     public DiscoveryClient wrap(DiscoveryClient client) {
         String name = service.service();
-        Optional<Supplier<Candidates>> merged =
+        Optional<Supplier<List<Candidate<ServiceInstance>>>> merged =
                 merger == null ? Optional.empty() : merger.source(client, name, cacheTime);
         Runnable update =
                 merged.isPresent()
@@ -226,7 +226,7 @@ public final class InstanceLookup {
     /** Does the same as {@link #wrap(DiscoveryClient)} for a reactive client. */
     public ReactiveDiscoveryClient wrap(ReactiveDiscoveryClient client) {
         String name = service.service();
-        Optional<Mono<Candidates>> merged =
+        Optional<Mono<List<Candidate<ServiceInstance>>>> merged =
                 merger == null ? Optional.empty() : merger.reactiveSource(client, name, cacheTime);
         Mono<Void> update =
                 merged.isPresent()

@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.internal.registration;
 import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
 import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
 
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.shared.UrlParts;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -33,9 +32,6 @@ final class ApplicationInstance {
     private static final String ZONE = "zone";
 
     private static final String REGION = "region";
-
-    /** The highest number that routing accepts as {@link Site#MIN_INSTANCES}. */
-    private static final int MAX_MIN_INSTANCES = 1000;
 
     private ApplicationInstance() {}
 
@@ -77,7 +73,7 @@ final class ApplicationInstance {
                                 .withMetadata(metadata(properties, properties.metadata())));
     }
 
-    /** Adds region, zone and {@code sites.min-instances} to the metadata of an instance. */
+    /** Adds region and zone to the metadata of an instance. */
     static SortedMap<String, String> metadata(
             GossipDiscoveryProperties properties, Map<String, String> given) {
         SortedMap<String, String> metadata = new TreeMap<>(given);
@@ -90,16 +86,6 @@ final class ApplicationInstance {
         }
         if (StringUtils.hasText(properties.zone())) {
             metadata.putIfAbsent(ZONE, properties.zone());
-        }
-        Integer needed = properties.sites().minInstances();
-        if (needed != null && (needed < 1 || needed > MAX_MIN_INSTANCES)) {
-            throw new InvalidGossipPropertyException(
-                    PREFIX + ".sites.min-instances",
-                    "is " + needed,
-                    "Write the number of instances that the service needs in its site, 1 to 1000.");
-        }
-        if (needed != null) {
-            metadata.putIfAbsent(Site.MIN_INSTANCES, needed.toString());
         }
         SpringMetadata.check(metadata);
         return metadata;

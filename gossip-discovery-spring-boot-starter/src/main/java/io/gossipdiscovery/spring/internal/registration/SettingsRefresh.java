@@ -27,7 +27,6 @@ public final class SettingsRefresh implements ApplicationListener<EnvironmentCha
                             "service-name",
                             "instance-id",
                             "services",
-                            "sites.min-instances",
                             "registration.host",
                             "registration.port",
                             "registration.scheme")

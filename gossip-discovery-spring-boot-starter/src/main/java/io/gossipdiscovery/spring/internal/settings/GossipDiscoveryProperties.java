@@ -47,7 +47,6 @@ import java.util.Map;
  *     'GossipEvents'.
  * @param shutdown Time limits at shutdown.
  * @param loadBalancer How the load balancer chooses an instance, and handles connection failures.
- * @param sites What this application says about other sites.
  * @param probe Pings that detect failed members.
  * @param suspicion When an unresponsive member is declared dead.
  * @param dissemination How membership and service updates spread between nodes.
@@ -75,7 +74,6 @@ public record GossipDiscoveryProperties(
         @DefaultValue List<Class<?>> eventTypes,
         @DefaultValue Shutdown shutdown,
         @DefaultValue LoadBalancer loadBalancer,
-        @NestedConfigurationProperty @DefaultValue SitesProperties sites,
         @DefaultValue Probe probe,
         @DefaultValue Suspicion suspicion,
         @DefaultValue Dissemination dissemination,
@@ -114,7 +112,6 @@ public record GossipDiscoveryProperties(
                 List.of(),
                 defaults(Shutdown.class),
                 defaults(LoadBalancer.class),
-                defaults(SitesProperties.class),
                 defaults(Probe.class),
                 defaults(Suspicion.class),
                 defaults(Dissemination.class),

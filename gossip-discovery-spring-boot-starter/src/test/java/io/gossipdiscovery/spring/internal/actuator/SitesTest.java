@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import com.jayway.jsonpath.JsonPath;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -87,10 +86,11 @@ class SitesTest {
                 .doesNotContain("gossip_site", "gossip_failover");
 
         importsAreNoInstancesOfThisSite();
-        twoOfSixSpillOver();
-        await().atMost(LIMIT)
-                .until(log::getOut, it -> it.contains("Calls to orders leave this site: 2 of 6"));
         noneFailover();
+        await().atMost(LIMIT)
+                .until(
+                        log::getOut,
+                        it -> it.contains("Calls to orders leave this site: none here"));
         anotherRegistryComesFirst();
         theSiteDisconnects();
         await().atMost(LIMIT)
@@ -131,21 +131,12 @@ class SitesTest {
         awaitMeter("gossip_site_links", "us", 1);
     }
 
-    private void twoOfSixSpillOver() {
-        link.register(instance("orders", 2, Site.MIN_INSTANCES, "6"));
-
-        awaitField(
-                "gossip", "$.sites.failovers.orders.text", "2 of 6 here, 67 % of calls go to us");
-        awaitField("gossip/orders", "$.state", "CALLABLE");
-        Applications.call(shop, "orders");
-        awaitMeter("gossip_failover_share", "orders", 4 / 6.0);
-        awaitMeter("gossip_callable_instances", "orders", 2);
-    }
-
     private void noneFailover() {
         link.registered().forEach(link::deregister);
 
         awaitField("gossip", "$.absent[*].state", List.of("FAILED_OVER"));
+        awaitField("gossip", "$.sites.failovers.orders.text", "none here, all calls go to us");
+        Applications.call(shop, "orders");
         awaitMeter("gossip_failover_share", "orders", 1);
         awaitMeter("gossip_callable_instances", "orders", 0);
     }

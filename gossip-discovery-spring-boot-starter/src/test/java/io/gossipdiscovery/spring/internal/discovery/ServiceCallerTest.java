@@ -7,7 +7,6 @@ import io.gossipdiscovery.routing.Priority;
 import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.routing.Target;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.LoadBalancer;
-import io.gossipdiscovery.spring.spi.Candidates;
 
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -28,7 +27,7 @@ class ServiceCallerTest {
 
     @Test
     void whileAServiceSwitchesToTlsItsOldInstancesCountAsPlaintext() {
-        service.useMerged(new Candidates(List.of(instance(80, false), instance(443, true)), 1));
+        service.useMerged(List.of(instance(80, false), instance(443, true)));
 
         assertThat(service.isPlaintextAmongTls(new Target(HOST, 80))).isTrue();
         assertThat(service.isPlaintextAmongTls(new Target(HOST, 443))).isFalse();
@@ -36,7 +35,7 @@ class ServiceCallerTest {
 
     @Test
     void ifNoInstanceAnnouncesTlsTheUrlOfACallMayStillAskForIt() {
-        service.useMerged(new Candidates(List.of(instance(443, false)), 1));
+        service.useMerged(List.of(instance(443, false)));
 
         assertThat(service.isPlaintextAmongTls(new Target(HOST, 443))).isFalse();
     }

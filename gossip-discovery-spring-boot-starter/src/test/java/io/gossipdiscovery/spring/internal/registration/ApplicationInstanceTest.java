@@ -79,15 +79,6 @@ class ApplicationInstanceTest {
     }
 
     @Test
-    void theNeededInstancesBecomeMetadata() {
-        assertThat(create("sites.min-instances=6").metadata())
-                .isEqualTo(Map.of("gossip.min-instances", "6"));
-        assertThatExceptionOfType(InvalidGossipPropertyException.class)
-                .isThrownBy(() -> create("sites.min-instances=1001"))
-                .withMessageStartingWith("gossip.discovery.sites.min-instances is 1001");
-    }
-
-    @Test
     void theVersionIsThatOfTheApplication() {
         environment.setProperty("spring.application.version", "1.2.3");
 

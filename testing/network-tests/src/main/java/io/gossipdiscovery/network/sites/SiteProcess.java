@@ -7,7 +7,6 @@ import com.sun.net.httpserver.HttpServer;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.model.Instance;
@@ -38,7 +37,7 @@ import java.util.concurrent.Executors;
  * start NODE                       starts a node, whose web server answers with the site's name
  * link NODE LINK...                makes it a link node, see {@link Sites#link}
  * stop NODE                        stops a link node in an orderly way
- * register NODE SERVICE NEEDED     registers the web server, with min-instances
+ * register NODE SERVICE            registers the web server
  * deregister NODE SERVICE
  * call NODE SERVICE                calls the first instance of the route
  * start-calls NODE SERVICE         starts a {@link ContinuousCaller}
@@ -119,11 +118,7 @@ final class SiteProcess {
                 Objects.requireNonNull(linkNodes.remove(words[1]), "no such link node").close();
                 node(words[1]).close();
             }
-            case "register" ->
-                    node(words[1])
-                            .register(
-                                    instance(words[1], words[2])
-                                            .withMetadata(Map.of(Site.MIN_INSTANCES, words[3])));
+            case "register" -> node(words[1]).register(instance(words[1], words[2]));
             case "deregister" -> node(words[1]).deregister(instance(words[1], words[2]));
             case "call" -> {
                 Instance first = node(words[1]).route(words[2]).instances().get(0);

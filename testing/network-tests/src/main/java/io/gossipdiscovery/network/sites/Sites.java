@@ -267,7 +267,7 @@ public final class Sites implements AutoCloseable {
     }
 
     public void register(String site, String service, int... numbers) {
-        IntStream.of(numbers).forEach(it -> ask(site, it, "register " + it + " " + service + " 1"));
+        IntStream.of(numbers).forEach(it -> ask(site, it, "register " + it + " " + service));
     }
 
     public void deregister(String site, String service, int... numbers) {

@@ -10,7 +10,6 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
@@ -32,7 +31,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -68,15 +66,11 @@ class OtherSitesTest {
                                 Instant.EPOCH,
                                 Duration.ZERO,
                                 ""));
-        importOrders(0);
-    }
-
-    private void importOrders(int instancesBehind) {
         Instance far =
                 shop.serve(SECOND)
                         .withService("orders")
                         .withMetadata(Map.of())
-                        .withRemote(new Instance.Remote("us", true, true, instancesBehind));
+                        .withRemote(new Instance.Remote("us", true, true, 0));
         shop.node.held().hold(far, Holding.ELSEWHERE);
         await().atMost(Shop.LIMIT)
                 .until(() -> shop.node.route("orders--us").instances().contains(far));
@@ -117,31 +111,8 @@ class OtherSitesTest {
     }
 
     @Test
-    void haproxyGivesAnIngressItsShare() throws Exception {
-        importOrders(9);
-        shop.start(shop.serve(FIRST).withMetadata(Map.of(Site.MIN_INSTANCES, "6")));
-        try (Program haproxy =
-                new Program(directory, "haproxy", "-db", "-f", write(DnsClientsTest.HAPROXY))) {
-            await().atMost(Shop.LIMIT)
-                    .ignoreExceptions()
-                    .untilAsserted(
-                            () -> {
-                                List<String> hosts = new ArrayList<>();
-                                for (int i = 0; i < 60; i++) {
-                                    hosts.addAll(Shop.call(port, 1));
-                                }
-                                assertThat(hosts)
-                                        .containsOnly(FIRST, SECOND)
-                                        .filteredOn(FIRST::equals)
-                                        .hasSize(10);
-                            });
-            assertThat(haproxy.output()).doesNotContain("ALERT");
-        }
-    }
-
-    @Test
     void prometheusWithItsDatacenterScrapesNoOtherSite() throws Exception {
-        shop.start(shop.serve(FIRST).withMetadata(Map.of(Site.MIN_INSTANCES, "2")));
+        shop.start(shop.serve(FIRST));
         try (Program prometheus =
                 new Program(
                         directory,

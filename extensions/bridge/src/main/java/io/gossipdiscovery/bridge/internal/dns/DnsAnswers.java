@@ -35,10 +35,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
@@ -55,15 +54,6 @@ public final class DnsAnswers {
      * pointer.
      */
     private static final int RECORD_BYTES = 12;
-
-    /**
-     * The SRV weight per instance when targets have unequal weights. For example, an ingress in
-     * front of three instances gets three times this weight. The value is 256 because HAProxy
-     * divides SRV weights by 256.
-     */
-    private static final int WEIGHT_UNIT = 256;
-
-    private static final int MAX_WEIGHT = 65_535;
 
     /**
      * How a query arrived, which determines the maximum size of the response. Records that do not
@@ -248,7 +238,7 @@ public final class DnsAnswers {
             return Rcode.SERVFAIL;
         }
         if (found instanceof DnsZone.Instances instances) {
-            Map<InetSocketAddress, Integer> addresses = addresses(instances.all());
+            Set<InetSocketAddress> addresses = addresses(instances.all());
             if (addresses.isEmpty()) {
                 return Rcode.SERVFAIL; // None of the host names has been resolved yet.
             }
@@ -276,24 +266,16 @@ public final class DnsAnswers {
         return labels;
     }
 
-    /**
-     * Maps each resolved address to the number of instances that it stands for, in random order.
-     * The number exceeds 1 only for another site's ingress proxy, which forwards calls to several
-     * instances.
-     */
-    private Map<InetSocketAddress, Integer> addresses(List<Instance> instances) {
+    /** Returns the resolved addresses in random order. */
+    private Set<InetSocketAddress> addresses(List<Instance> instances) {
         long now = System.nanoTime();
         List<Instance> shuffled = new ArrayList<>(instances);
         Collections.shuffle(shuffled, ThreadLocalRandom.current());
-        Map<InetSocketAddress, Integer> all = new LinkedHashMap<>();
+        Set<InetSocketAddress> all = new LinkedHashSet<>();
         for (Instance instance : shuffled) {
             InetAddress address = hosts.get(instance, now);
             if (address != null) {
-                int more = instance.remote().filter(Instance.Remote::isIngress).isPresent() ? 1 : 0;
-                all.merge(
-                        new InetSocketAddress(address, instance.port()),
-                        1,
-                        (places, one) -> places + more);
+                all.add(new InetSocketAddress(address, instance.port()));
             }
         }
         return all;
@@ -303,31 +285,21 @@ public final class DnsAnswers {
      * Adds as many records as fit. dnsjava would drop the whole record set if it is too large, but
      * HAProxy can use a partial one.
      */
-    private void addInstances(
-            Message answer, Map<InetSocketAddress, Integer> instances, int maxBytes) {
+    private void addInstances(Message answer, Set<InetSocketAddress> instances, int maxBytes) {
         Name name = answer.getQuestion().getName();
         int type = answer.getQuestion().getType();
         int room = maxBytes - answer.toWire().length;
         Set<InetAddress> addresses = new HashSet<>();
-        int most = Collections.max(instances.values());
-        int unit = most == 1 ? 1 : Math.min(WEIGHT_UNIT, MAX_WEIGHT / most);
         List<Record> targets = new ArrayList<>();
-        for (InetSocketAddress instance : instances.keySet()) {
+        for (InetSocketAddress instance : instances) {
             InetAddress address = instance.getAddress();
             boolean isNew = addresses.add(address);
             Record record;
             if (type == Type.SRV) {
-                int weight = unit * instances.getOrDefault(instance, 1);
                 Name target = name(HexFormat.of().formatHex(address.getAddress()) + ".addr");
                 record =
                         new SRVRecord(
-                                name,
-                                DClass.IN,
-                                TTL_SECONDS,
-                                1,
-                                weight,
-                                instance.getPort(),
-                                target);
+                                name, DClass.IN, TTL_SECONDS, 1, 1, instance.getPort(), target);
             } else if (isNew && isAsked(type, address)) {
                 record = record(name, address);
             } else {

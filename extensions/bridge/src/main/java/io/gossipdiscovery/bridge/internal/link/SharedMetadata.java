@@ -13,8 +13,8 @@ public final class SharedMetadata {
             Pattern.compile(
                     String.join(
                             "|",
-                            // This library's own entries, such as the minimum number of instances,
-                            // or the id that identifies the same instance in gossip and in another
+                            // This library's own entries, such as the id that identifies the same
+                            // instance in gossip and in another
                             // registry.
                             "gossip[._-](?!probe$).*",
                             // Addresses and credentials that monitoring systems use.

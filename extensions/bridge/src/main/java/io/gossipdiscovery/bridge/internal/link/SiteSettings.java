@@ -66,8 +66,8 @@ public record SiteSettings(
      * @param exports the local services that the other site may import
      * @param imports the other site's services that this site lists, under names such as {@code
      *     ledger--west}
-     * @param failover the services whose calls go to the other site while this one has too few
-     *     instances
+     * @param failover the services whose calls go to the other site while this one has no working
+     *     instance
      */
     public record LinkSettings(
             String site,

@@ -14,7 +14,6 @@ import io.gossipdiscovery.bridge.internal.prometheus.PrometheusApi;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
 import io.gossipdiscovery.bridge.internal.runtime.TwoSites;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Instance;
 
 import org.junit.jupiter.api.AfterEach;
@@ -88,10 +87,9 @@ class ConsulSitesTest {
                 ORDERS_HERE
                         .withId("canary")
                         .withPort(81)
-                        .withMetadata(
-                                Map.of("tag.0", "canary", "tag.1", "web", Site.MIN_INSTANCES, "3"));
+                        .withMetadata(Map.of("tag.0", "canary", "tag.1", "web"));
         bridge.hold(canary);
-        assertThat(health("orders")).contains("us orders far--us [web]").hasSize(3);
+        assertThat(health("orders")).hasSize(2);
         bridge.node.held().withdraw(canary.key());
         bridge.await(() -> bridge.node.catalog().all("orders").size() == 1);
         assertThat(health("orders")).hasSize(1);

@@ -1,12 +1,9 @@
 package io.gossipdiscovery.bridge.internal.dns;
 
-import static io.gossipdiscovery.bridge.internal.runtime.TwoSites.ORDERS_HERE;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
 import io.gossipdiscovery.bridge.internal.runtime.TwoSites;
-import io.gossipdiscovery.catalog.Site;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -17,7 +14,6 @@ import org.xbill.DNS.Type;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 
 class DnsSitesTest {
     private final ServedNode bridge = TwoSites.start();
@@ -64,16 +60,6 @@ class DnsSitesTest {
         assertThat(ask("web.orders.service", Type.A)).containsExactly("127.0.1.1");
         assertThat(ask("orders.service.eu", Type.A)).containsExactly("NXDOMAIN");
         assertThat(ask("orders--eu.service", Type.A)).containsExactly("NXDOMAIN");
-    }
-
-    @Test
-    void anIngressHasOneRecordWithTheWeightOfItsPlaces() throws IOException {
-        bridge.hold(TwoSites.ingress(9), ORDERS_HERE.withMetadata(Map.of(Site.MIN_INSTANCES, "6")));
-
-        assertThat(ask("orders.service", Type.A)).containsExactly("127.0.0.2", "127.0.1.1");
-        assertThat(ask("orders.service", Type.SRV))
-                .containsExactly(
-                        "1 1280 80 7f000101.addr.consul.", "1 256 80 7f000002.addr.consul.");
     }
 
     private List<String> ask(String name, int type) throws IOException {

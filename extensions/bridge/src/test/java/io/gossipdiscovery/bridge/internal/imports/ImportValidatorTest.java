@@ -48,7 +48,7 @@ class ImportValidatorTest {
         for (String name :
                 List.of(
                         "gossip.site",
-                        "gossip.min-instances",
+                        "gossip.anything",
                         "gossip-id",
                         "management.address",
                         "Management.Context-Path",

@@ -44,13 +44,6 @@ public final class TwoSites {
 
     private TwoSites() {}
 
-    /** Returns the ingress of us for orders. */
-    public static Instance ingress(int instances) {
-        return ORDERS_IN_US
-                .withMetadata(Map.of())
-                .withRemote(new Instance.Remote("us", false, true, instances));
-    }
-
     /** Returns when the catalog has the link and the instances. */
     public static ServedNode start() {
         ServedNode bridge = new ServedNode();

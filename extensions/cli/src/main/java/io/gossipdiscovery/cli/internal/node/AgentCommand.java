@@ -25,9 +25,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -72,12 +70,6 @@ public final class AgentCommand implements Callable<Integer> {
             paramLabel = "NAME=[HOST:]PORT",
             description = "List this service while its port accepts connections. Repeatable")
     private List<String> services = List.of();
-
-    @Option(
-            names = "--min-instances",
-            paramLabel = "NAME=N",
-            description = "With fewer instances of that --service, another site helps out")
-    private Map<String, Integer> minInstances = Map.of();
 
     // The following options are looked up by name in setting().
 
@@ -236,7 +228,8 @@ public final class AgentCommand implements Callable<Integer> {
 
     private void serve(GossipDiscovery node, BridgeConfig config, Optional<SiteSettings> sites)
             throws InterruptedException {
-        List<FixedAddressService> fixed = fixedServices(node);
+        List<FixedAddressService> fixed =
+                services.stream().map(it -> new FixedAddressService(node, it)).toList();
         CountDownLatch stopped = new CountDownLatch(1);
         Signals.handle(signal -> stopped.countDown(), "TERM", "INT", "HUP");
         // Use one thread for each service, so that a probe that hangs does not delay the others.
@@ -264,19 +257,6 @@ public final class AgentCommand implements Callable<Integer> {
             probes.shutdown();
             probes.awaitTermination(2, TimeUnit.SECONDS);
         }
-    }
-
-    private List<FixedAddressService> fixedServices(GossipDiscovery node) {
-        Map<String, Integer> needed = new HashMap<>();
-        minInstances.forEach((name, number) -> needed.put(name.toLowerCase(Locale.ROOT), number));
-        List<FixedAddressService> fixed =
-                services.stream().map(it -> new FixedAddressService(node, it, needed)).toList();
-        fixed.forEach(it -> needed.remove(it.instance().service()));
-        if (!needed.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "--min-instances names " + needed.keySet() + ", but no --service does.");
-        }
-        return fixed;
     }
 
     /**

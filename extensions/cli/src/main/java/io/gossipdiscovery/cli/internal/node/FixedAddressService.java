@@ -12,7 +12,6 @@ import io.gossipdiscovery.model.Instance;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -51,15 +50,6 @@ final class FixedAddressService {
      * @throws IllegalArgumentException if it is wrong
      */
     FixedAddressService(GossipDiscovery node, String option) {
-        this(node, option, Map.of());
-    }
-
-    /**
-     * Parses a {@code --service} option without announcing the service yet.
-     *
-     * @param minInstances the values of {@code --min-instances}, keyed by lower-case service name
-     */
-    FixedAddressService(GossipDiscovery node, String option, Map<String, Integer> minInstances) {
         Matcher parts = OPTION.matcher(option.toLowerCase(Locale.ROOT));
         if (!parts.matches() || Integer.parseInt(parts.group(4)) == 0) {
             throw new IllegalArgumentException(
@@ -79,12 +69,9 @@ final class FixedAddressService {
         this.node = node;
         holding = given != null ? Holding.ELSEWHERE : Holding.BESIDE;
         String id = parts.group(1) + "-" + host.replace(':', '-') + "-" + port;
+        // A service on this machine inherits the node's labels, such as the zone.
         Map<String, String> metadata =
-                new HashMap<>(SiteOptions.minInstances(minInstances.get(parts.group(1))));
-        if (holding == Holding.BESIDE) {
-            // The service runs on this machine, so it inherits the node's labels, such as the zone.
-            metadata.putAll(NodeAccess.inspect(node).config().labels());
-        }
+                holding == Holding.BESIDE ? NodeAccess.inspect(node).config().labels() : Map.of();
         instance = Instance.of(parts.group(1), id, host, port).withMetadata(metadata);
     }
 

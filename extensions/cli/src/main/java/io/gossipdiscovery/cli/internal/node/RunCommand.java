@@ -114,12 +114,6 @@ public final class RunCommand implements Callable<Integer> {
     private Map<String, String> metadata = new HashMap<>();
 
     @Option(
-            names = "--min-instances",
-            paramLabel = "N",
-            description = "With fewer instances in this site, another site helps out. Default: 1")
-    private @Nullable Integer minInstances;
-
-    @Option(
             names = "--drain",
             paramLabel = "SECONDS",
             description =
@@ -167,7 +161,6 @@ public final class RunCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "Java cannot pass on a character in the program's arguments. Set LC_ALL=C.UTF-8.");
         }
-        SiteOptions.minInstances(minInstances);
         if (port < 1 || port > 65535) {
             throw new IllegalArgumentException("--port must be 1 to 65535.");
         }
@@ -233,7 +226,6 @@ public final class RunCommand implements Callable<Integer> {
                 // Start with the node's labels, so that the instance inherits its zone.
                 new HashMap<>(NodeAccess.inspect(node).config().labels());
         all.putAll(metadata);
-        all.putAll(SiteOptions.minInstances(minInstances));
         for (int i = 0; i < tags.size(); i++) {
             all.put("tag." + i, tags.get(i));
         }

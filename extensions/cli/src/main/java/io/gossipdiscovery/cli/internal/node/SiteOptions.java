@@ -2,9 +2,6 @@ package io.gossipdiscovery.cli.internal.node;
 
 import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
-import io.gossipdiscovery.catalog.Site;
-
-import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Option;
 
@@ -122,7 +119,7 @@ final class SiteOptions {
     @Option(
             names = "--failover",
             paramLabel = "SERVICES",
-            description = "Call these in that site if this one has too few")
+            description = "Call these in that site if this one has none that work")
     void failover(List<String> all) {
         add("failover", all);
     }
@@ -149,17 +146,6 @@ final class SiteOptions {
         return SiteSettings.isSet(site, links)
                 ? Optional.of(SiteSettings.parse(site, links))
                 : Optional.empty();
-    }
-
-    /**
-     * Converts the value of {@code --min-instances} to an instance metadata entry. Returns an empty
-     * map for null, and throws if the number is out of range.
-     */
-    static Map<String, String> minInstances(@Nullable Integer number) {
-        if (number != null && (number < 1 || number > 1000)) {
-            throw new IllegalArgumentException("--min-instances must be 1 to 1000.");
-        }
-        return number == null ? Map.of() : Map.of(Site.MIN_INSTANCES, number.toString());
     }
 
     /** Returns the command line option that corresponds to a site or link setting. */

@@ -9,7 +9,6 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
@@ -131,7 +130,7 @@ class NodeCommandsIT {
     void anAgentLinksItsSiteToAnother() throws Exception {
         Path key = Files.writeString(folder.resolve("key"), "B".repeat(42) + "A=");
         start(
-                "agent --service db=5432 --no-probe db --min-instances DB=2 --site eu --site-listen "
+                "agent --service db=5432 --no-probe db --site eu --site-listen "
                         + port
                         + " --link us --export db",
                 "--link-key-file",
@@ -156,8 +155,7 @@ class NodeCommandsIT {
             }
         }
         await(() -> caller.route("db").instances().size() == 1);
-        assertThat(caller.route("db").instances().get(0).metadata())
-                .containsEntry(Site.MIN_INSTANCES, "2");
+        assertThat(caller.route("db").instances().get(0).metadata());
     }
 
     @Test

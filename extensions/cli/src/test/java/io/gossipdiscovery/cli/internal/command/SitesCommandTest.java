@@ -3,7 +3,6 @@ package io.gossipdiscovery.cli.internal.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.command.DiffCommand.Difference;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.SortedMap;
 
 /** The commands ask a node that is no link node. Site us has three orders, and a ledger. */
@@ -82,12 +80,6 @@ class SitesCommandTest {
         assertResult(cluster.run("explain", "orders-2--us"), 1, "is not needed now", "site us");
         assertResult(cluster.run("services", "orders--eu"), 0, "orders-1");
 
-        orders.register(own.withMetadata(Map.of(Site.MIN_INSTANCES, "3")));
-        TestCluster.await(() -> link.route("orders").failover().isPresent());
-        String spill = "orders: 1 of 3 here, 67 % of calls go to us";
-        assertResult(cluster.run("services", "orders"), 0, spill, "orders-3--us");
-        assertResult(cluster.run("sites"), 0, spill);
-        assertResult(cluster.run("sites", "--json"), 0, "\"shares\":{\"orders\":0.66");
         assertResult(
                 cluster.run("wait", "orders", "--instances", "2", "--timeout", "0"), 1, "1 of 2");
 
@@ -95,6 +87,8 @@ class SitesCommandTest {
         TestCluster.await(() -> link.catalog().all("orders").isEmpty());
         String failover = "orders: none here, all calls go to us";
         assertResult(cluster.run("services"), 1, "orders: 0 up here", failover);
+        assertResult(cluster.run("sites"), 0, failover);
+        assertResult(cluster.run("sites", "--json"), 0, "\"shares\":{\"orders\":1.0");
         assertResult(cluster.run("services", "orders"), 1, failover);
         assertResult(cluster.run("explain", "orders"), 0, "2 of 2 nodes would call", failover);
         assertResult(cluster.run("explain", "orders-1"), 1, "was deregistered");

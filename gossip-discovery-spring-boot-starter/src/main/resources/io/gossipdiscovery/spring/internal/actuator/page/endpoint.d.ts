@@ -120,7 +120,6 @@ export type ExplanationKind =
 export interface FailoverDescriptor {
     text: string;
     here: number;
-    needed: number;
     shares: Record<string, number>;
     lastResort: boolean;
 }

@@ -30,7 +30,7 @@ export function whoIsAffected(it, cluster, calls) {
     ];
     const failover = cluster.failovers.get(it.service);
     if (failover) {
-        texts.splice(0, 1, `${it.service} has too few instances. ${failoverState(failover).text}.`);
+        texts.splice(0, 1, `${it.service} fails over. ${failoverState(failover).text}.`);
     } else if (left === 0) {
         const elsewhere = callable(all).length;
         texts.push(elsewhere ? `Calls go to ${elsewhere} in other zones.` : 'Calls to it fail.');

@@ -89,14 +89,14 @@ export function failoverSentence({ cluster, instances, absent }) {
     if (all.length > 1) {
         const calls = all.some(([, it]) => it.here) ? 'Some of their calls' : 'Their calls';
         return {
-            fact: `${all.length} services have too few instances here.`,
+            fact: `${all.length} services fail over.`,
             effect: `${calls} go to ${sites}${isAlarm ? ', some as a last resort' : ''}.`,
             isAlarm,
         };
     }
     const link = html`<button class="link" data-query=${service}>${service}</button>`;
     return {
-        fact: html`${link} ${failover.here ? 'spills' : 'fails'} over to ${sites}.`,
+        fact: html`${link} fails over to ${sites}.`,
         effect: `${failoverState(failover).text}.`,
         isAlarm,
     };
