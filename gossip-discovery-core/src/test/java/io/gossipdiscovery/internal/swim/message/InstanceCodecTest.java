@@ -63,6 +63,7 @@ class InstanceCodecTest {
         Method with =
                 Stream.of(Instance.class.getMethods())
                         .filter(it -> it.getName().equalsIgnoreCase("with" + field.getName()))
+                        .filter(it -> it.getParameterCount() == 1)
                         .findFirst()
                         .orElseThrow();
         Instance changed = (Instance) with.invoke(BARE, field.get(COMPLETE));
