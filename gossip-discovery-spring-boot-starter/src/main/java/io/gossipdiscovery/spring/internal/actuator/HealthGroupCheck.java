@@ -108,7 +108,7 @@ public final class HealthGroupCheck extends StatusCheck {
         String cause =
                 result == InstanceStatus.STARTING
                         ? "takes more than 5 s"
-                        : "does not pass within 5 s";
+                        : "reports a failure or takes more than 5 s";
         String text =
                 "its health group '%s' %s. Check the group's indicators, or set %s to another group.";
         return result == InstanceStatus.UP

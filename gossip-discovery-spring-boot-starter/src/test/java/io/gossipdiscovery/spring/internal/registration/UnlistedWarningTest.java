@@ -60,7 +60,7 @@ class UnlistedWarningTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"slow, takes more than 5 s", "failing, does not pass"})
+    @CsvSource({"slow, takes more than 5 s", "failing, reports a failure"})
     void aHealthGroupIsNamed(String indicator, String cause) {
         warnNow(
                 applications.start(
