@@ -1,28 +1,25 @@
 package io.gossipdiscovery.spring.registration;
 
-import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
-import io.gossipdiscovery.spring.internal.discovery.SpringMetadata;
+import io.gossipdiscovery.spring.internal.registration.RegistrationState;
 
-import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.serviceregistry.Registration;
 
 import java.net.URI;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 
 /**
  * A service instance that this application registers. Until the web server has started, the
  * application's main registration reports the configured {@code server.port}, which is 0 for a
  * random port. Thread-safe.
  *
+ * <p>While an instance is registered, its name, id and address stay the same. Change its metadata
+ * through {@link #getMetadata}, and its status through the {@code ServiceRegistry}.
+ *
  * @since 0.1.0
  */
 public final class GossipRegistration implements Registration {
-    private volatile GossipServiceInstance current;
-    private volatile Runnable publisher = () -> {};
+    private final RegistrationState state;
 
     /**
      * Creates a registration, for example for a gRPC server of this process.
@@ -31,96 +28,42 @@ public final class GossipRegistration implements Registration {
      *     10,000, or the key {@code cors}, which Spring Cloud Gateway would misinterpret
      */
     public GossipRegistration(Instance instance) {
-        current = checked(instance);
-    }
-
-    private static GossipServiceInstance checked(Instance instance) {
-        SpringMetadata.check(instance.metadata());
-        return new GossipServiceInstance(instance);
+        state = new RegistrationState(instance);
     }
 
     /** Returns the instance with the status set by the application, not one set by an operator. */
     public Instance instance() {
-        return current.instance();
-    }
-
-    /** Replaces the instance locally. Register this object again to publish the change. */
-    public void update(Instance instance) {
-        change(before -> instance);
-    }
-
-    /**
-     * Applies a function to the instance atomically, so that a concurrent change is not lost.
-     * Register this object again to publish the change.
-     */
-    public synchronized void change(UnaryOperator<Instance> change) {
-        current = checked(change.apply(current.instance()));
-    }
-
-    /**
-     * Sets a callback that runs after each change made through {@link #getMetadata}, on the thread
-     * that made the change. This method is meant for the service registry rather than for
-     * applications.
-     */
-    @UnstableApi
-    public void onMetadataChange(Runnable publisher) {
-        this.publisher = publisher;
-    }
-
-    Map<String, String> metadataNow() {
-        return current.getMetadata();
-    }
-
-    /**
-     * Sets a metadata entry, or removes it if the value is null. Returns the entry's previous
-     * value.
-     */
-    @Nullable String setMetadata(String key, @Nullable String value) {
-        String before = swap(key, value);
-        try {
-            publisher.run();
-        } catch (IllegalArgumentException e) {
-            swap(key, before);
-            throw e;
-        }
-        return before;
-    }
-
-    private synchronized @Nullable String swap(String key, @Nullable String value) {
-        Map<String, String> metadata = new TreeMap<>(instance().metadata());
-        String before = value == null ? metadata.remove(key) : metadata.put(key, value);
-        update(instance().withMetadata(metadata));
-        return before;
+        return state.current().instance();
     }
 
     @Override
     public String getInstanceId() {
-        return current.getInstanceId();
+        return state.current().getInstanceId();
     }
 
     @Override
     public String getServiceId() {
-        return current.getServiceId();
+        return state.current().getServiceId();
     }
 
     @Override
     public String getHost() {
-        return current.getHost();
+        return state.current().getHost();
     }
 
     @Override
     public int getPort() {
-        return current.getPort();
+        return state.current().getPort();
     }
 
     @Override
     public boolean isSecure() {
-        return current.isSecure();
+        return state.current().isSecure();
     }
 
     @Override
     public URI getUri() {
-        return current.getUri();
+        return state.current().getUri();
     }
 
     /**
@@ -133,16 +76,16 @@ public final class GossipRegistration implements Registration {
      */
     @Override
     public Map<String, String> getMetadata() {
-        return new LiveMetadata(this);
+        return state.metadata();
     }
 
     @Override
     public String getScheme() {
-        return current.getUri().getScheme();
+        return state.current().getUri().getScheme();
     }
 
     @Override
     public String toString() {
-        return current.toString();
+        return state.current().toString();
     }
 }

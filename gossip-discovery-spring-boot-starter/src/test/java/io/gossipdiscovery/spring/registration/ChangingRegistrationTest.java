@@ -19,6 +19,7 @@ import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.context.environment.EnvironmentManager;
 import org.springframework.cloud.context.restart.RestartEndpoint;
 import org.springframework.context.ApplicationContext;
@@ -27,6 +28,7 @@ import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 
 import java.util.Map;
+import java.util.Set;
 
 /** What an application announces follows its code, its settings and its servers. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -96,7 +98,7 @@ class ChangingRegistrationTest {
         Instance before = announced(shop);
 
         change(shop, "gossip.discovery.probe.interval", "3s");
-        change(shop, "gossip.discovery.registration.host", "not a host");
+        change(shop, "gossip.discovery.metadata.weight", "20000");
 
         assertThat(announced(shop))
                 .isEqualTo(before)
@@ -104,7 +106,64 @@ class ChangingRegistrationTest {
         assertThat(output)
                 .contains(
                         "only when the application starts again: [gossip.discovery.probe.interval]")
-                .contains("cannot be used: gossip.discovery.registration.host is 'not a host'");
+                .containsSubsequence("cannot be used", "weight");
+    }
+
+    @Test
+    void aRefreshChangesNeitherNameNorIdNorAddress(CapturedOutput output) {
+        ConfigurableApplicationContext shop = applications.start("shop");
+        Instance before = announced(shop);
+
+        Map.of(
+                        "gossip.discovery.service-name", "store",
+                        "gossip.discovery.instance-id", "other",
+                        "gossip.discovery.registration.port", "7000",
+                        "gossip.discovery.registration.host", "localhost")
+                .forEach(
+                        (name, value) -> {
+                            change(shop, name, value);
+
+                            assertThat(announced(shop)).isEqualTo(before);
+                            assertThat(output).contains("starts again: [" + name + "]");
+                        });
+    }
+
+    @Test
+    void aRefreshDoesNotListADeregisteredInstanceAgain() {
+        ConfigurableApplicationContext shop = applications.start("shop");
+        GossipServiceRegistry registry = shop.getBean(GossipServiceRegistry.class);
+        GossipRegistration registration = shop.getBean(GossipRegistration.class);
+        registry.deregister(registration);
+
+        change(shop, "gossip.discovery.metadata.weight", "9");
+        assertThat(shop.getBean(GossipNode.class).discovery().registered()).isEmpty();
+
+        registry.register(registration);
+        assertThat(announced(shop).metadata()).containsEntry("weight", "9");
+    }
+
+    @Test
+    void aRefreshChangesOnlyTheMetadataOfAnAdditionalService(CapturedOutput output) {
+        String service = "gossip.discovery.services[0].";
+        ConfigurableApplicationContext shop =
+                applications.start(
+                        "shop",
+                        "spring.main.web-application-type=none",
+                        service + "name=reports",
+                        service + "port=9090");
+        Instance before = announced(shop);
+
+        TestPropertyValues.of(
+                        service + "name=reports",
+                        service + "port=9091",
+                        service + "scheme=https",
+                        service + "metadata.team=sales")
+                .applyTo(shop);
+        shop.publishEvent(
+                new EnvironmentChangeEvent(Set.of(service + "port", service + "metadata.team")));
+
+        assertThat(announced(shop)).isEqualTo(before.withMetadata("team", "sales"));
+        assertThat(output).contains("starts again: [" + service + "port]");
     }
 
     @Test

@@ -69,4 +69,23 @@ final class AdditionalServices {
         }
         return registrations;
     }
+
+    /** Applies the metadata in changed settings to those services that are already registered. */
+    static void refreshMetadata(
+            GossipDiscoveryProperties properties,
+            Instance main,
+            List<GossipRegistration> registrations) {
+        for (GossipRegistration changed : create(properties, main)) {
+            for (GossipRegistration registration : registrations) {
+                if (registration.instance().key().equals(changed.instance().key())) {
+                    // The scheme is part of the address, although it is stored as metadata.
+                    Instance refreshed =
+                            changed.instance()
+                                    .withMetadata(
+                                            GossipServiceInstance.SCHEME, registration.getScheme());
+                    RegistrationState.of(registration).refreshMetadata(refreshed.metadata());
+                }
+            }
+        }
+    }
 }

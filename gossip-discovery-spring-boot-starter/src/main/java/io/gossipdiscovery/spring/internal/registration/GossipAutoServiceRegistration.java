@@ -238,31 +238,21 @@ public final class GossipAutoServiceRegistration
     }
 
     /**
-     * Registers the application again with the current settings. If they are invalid, it logs a
-     * warning and keeps the previous registration.
+     * Applies the metadata in the current settings to the existing registrations. If the settings
+     * are invalid, it logs a warning. An instance that has been deregistered stays deregistered.
      */
     synchronized void refresh() {
         if (!running) {
             return;
         }
-        Instance before = main.instance();
-        Map<String, String> described = own.described();
         try {
             GossipDiscoveryProperties now =
                     GossipDiscoveryProperties.current(context.getEnvironment());
-            List<GossipRegistration> created = describe(now);
-            created.forEach(this::prepare);
-            registry.replace(registrations, created);
-            registry.moveOverride(before.key(), main.instance().key());
-            registrations = created;
-            if (!main.instance().equals(before)) {
-                registry.update(main);
-                log.info("Registered {} again, with the changed settings", main);
-            }
+            RegistrationState.of(main).refreshMetadata(own.metadata(now));
+            AdditionalServices.refreshMetadata(now, main.instance(), registrations);
         } catch (RuntimeException e) {
-            own.undo(main, before, described);
             log.warn(
-                    "The registration stays as it was, because the changed settings cannot be used: {}",
+                    "Some metadata keeps its previous value, because the changed settings cannot be used: {}",
                     e.getMessage());
         }
     }
@@ -293,29 +283,24 @@ public final class GossipAutoServiceRegistration
 
     private synchronized List<GossipRegistration> createRegistrations() {
         Instance.Key before = main.instance().key();
-        List<GossipRegistration> created =
-                describe(
-                        hasStarted
-                                ? GossipDiscoveryProperties.current(context.getEnvironment())
-                                : properties);
-        hasStarted = true;
-        registry.moveOverride(before, main.instance().key());
-        return created;
-    }
-
-    private List<GossipRegistration> describe(GossipDiscoveryProperties settings) {
+        GossipDiscoveryProperties settings =
+                hasStarted
+                        ? GossipDiscoveryProperties.current(context.getEnvironment())
+                        : properties;
         Instance instance = own.describe(main, settings);
         List<GossipRegistration> created = new ArrayList<>();
         if (instance.port() > 0) {
             created.add(main);
         }
         created.addAll(AdditionalServices.create(settings, instance));
-        own.apply(main, instance);
+        RegistrationState.of(main).describe(instance);
+        hasStarted = true;
+        registry.moveOverride(before, instance.key());
         return created;
     }
 
     private void prepare(GossipRegistration registration) {
-        registration.change(instance -> instance.withStatus(status()));
+        RegistrationState.of(registration).setStatus(status());
         registry.forbiddenHost(registration.instance())
                 .ifPresent(GossipAutoServiceRegistration::refuse);
     }
@@ -359,7 +344,7 @@ public final class GossipAutoServiceRegistration
 
     private void publish(InstanceStatus status) {
         for (GossipRegistration registration : registrations) {
-            registration.change(instance -> instance.withStatus(status));
+            RegistrationState.of(registration).setStatus(status);
             registry.update(registration);
         }
     }

@@ -73,7 +73,7 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
         stopping.remove(registration.instance().key());
         publish(registration);
         registered.put(registration.instance().key(), registration);
-        registration.onMetadataChange(() -> update(registration));
+        RegistrationState.of(registration).onMetadataChange(() -> update(registration));
     }
 
     /**
@@ -99,7 +99,7 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
         for (GossipRegistration registration : added) {
             stopping.remove(registration.instance().key());
             registered.put(registration.instance().key(), registration);
-            registration.onMetadataChange(() -> update(registration));
+            RegistrationState.of(registration).onMetadataChange(() -> update(registration));
         }
     }
 

@@ -21,13 +21,13 @@ import org.springframework.context.event.ContextRefreshedEvent;
 
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
  * Builds the {@link Instance} that this application registers, from its settings and its running
- * web servers. Metadata that the application has set at run time is preserved. Thread-safe.
+ * web servers. Thread-safe.
  */
 public final class OwnInstance implements ApplicationListener<ContextRefreshedEvent> {
     private static final Logger log = LoggerFactory.getLogger(OwnInstance.class);
@@ -51,11 +51,8 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
      */
     private @Nullable Instance given;
 
-    /**
-     * The metadata as this class last built it. Comparing it with the registration's current
-     * metadata reveals the application's own changes, which must survive a refresh.
-     */
-    private Map<String, String> described = Map.of();
+    /** The instance as of the latest start, without management metadata and customizations. */
+    private @Nullable Instance started;
 
     public OwnInstance(
             ApplicationContext context,
@@ -71,7 +68,6 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
         Instance instance = fromSettings(properties, WebServer.expected(context));
         synchronized (this) {
             isFromSettings = true;
-            described = instance.metadata();
         }
         return new GossipRegistration(instance);
     }
@@ -122,63 +118,34 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
         } else {
             if (given == null) {
                 given = main.instance();
-                described = given.metadata();
             }
             instance = given.port() > 0 ? given : given.withPort(server.port());
         }
-        instance =
-                ManagementMetadata.addTo(
-                        instance,
-                        context.getEnvironment(),
-                        server,
-                        managementServer,
-                        nodeAddress());
-        for (RegistrationCustomizer customizer : customizers.get()) {
-            instance = customizer.customize(instance);
-        }
+        started = instance;
+        instance = complete(instance);
         warnIfUnreachable(instance);
         return instance;
     }
 
-    /**
-     * Updates the registration with a newly built instance, preserving the application's own
-     * changes to the metadata.
-     */
-    synchronized void apply(GossipRegistration main, Instance description) {
-        main.change(
-                current -> {
-                    Map<String, String> metadata = new TreeMap<>(description.metadata());
-                    described.keySet().stream()
-                            .filter(key -> !current.metadata().containsKey(key))
-                            .forEach(metadata::remove);
-                    current.metadata()
-                            .forEach(
-                                    (key, value) -> {
-                                        if (!value.equals(described.get(key))) {
-                                            metadata.put(key, value);
-                                        }
-                                    });
-                    return description.withStatus(current.status()).withMetadata(metadata);
-                });
-        described = description.metadata();
+    /** Builds the metadata of the running instance again, from changed settings. */
+    synchronized Map<String, String> metadata(GossipDiscoveryProperties properties) {
+        Instance instance = Objects.requireNonNull(started);
+        if (isFromSettings) {
+            instance =
+                    instance.withMetadata(
+                            ApplicationInstance.metadata(properties, properties.metadata()));
+        }
+        return complete(instance).metadata();
     }
 
-    /**
-     * Returns the metadata that was last derived from the settings, so that {@link #undo} can
-     * restore it.
-     */
-    synchronized Map<String, String> described() {
-        return described;
-    }
-
-    /**
-     * Restores the state from before {@link #apply}, if the updated instance could not be
-     * registered.
-     */
-    synchronized void undo(
-            GossipRegistration main, Instance before, Map<String, String> described) {
-        main.update(before);
-        this.described = described;
+    private Instance complete(Instance plain) {
+        Instance instance =
+                ManagementMetadata.addTo(
+                        plain, context.getEnvironment(), server, managementServer, nodeAddress());
+        for (RegistrationCustomizer customizer : customizers.get()) {
+            instance = customizer.customize(instance);
+        }
+        return instance;
     }
 
     private Instance fromSettings(GossipDiscoveryProperties properties, WebServer server) {

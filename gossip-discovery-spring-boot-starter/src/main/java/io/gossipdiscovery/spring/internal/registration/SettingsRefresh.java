@@ -10,28 +10,22 @@ import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.context.ApplicationListener;
 
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /**
- * Registers the application again after {@code /actuator/refresh} has changed its settings. Warns
- * of changed settings that take effect only at the next start.
+ * Publishes the new metadata after {@code /actuator/refresh} has changed the settings. Warns of
+ * changed settings that take effect only at the next start.
  */
 public final class SettingsRefresh implements ApplicationListener<EnvironmentChangeEvent> {
     private static final ConfigurationPropertyName OURS = ConfigurationPropertyName.of(PREFIX);
 
-    private static final List<ConfigurationPropertyName> APPLIED =
-            Stream.of(
-                            "metadata",
-                            "zone",
-                            "region",
-                            "service-name",
-                            "instance-id",
-                            "services",
-                            "registration.host",
-                            "registration.port",
-                            "registration.scheme")
-                    .map(name -> ConfigurationPropertyName.of(PREFIX + "." + name))
-                    .toList();
+    /**
+     * Matches the settings that end up in the metadata, which are the only ones that a refresh
+     * applies.
+     */
+    private static final Pattern APPLIED =
+            Pattern.compile(
+                    "gossip\\.discovery\\.(zone|region|(services\\[\\d+]\\.)?metadata\\b.*)");
 
     private static final Logger log = LoggerFactory.getLogger(SettingsRefresh.class);
 
@@ -64,7 +58,6 @@ public final class SettingsRefresh implements ApplicationListener<EnvironmentCha
 
     private static boolean needsRestart(String key) {
         ConfigurationPropertyName name = ConfigurationPropertyName.adapt(key, '.');
-        return OURS.isAncestorOf(name)
-                && APPLIED.stream().noneMatch(it -> it.equals(name) || it.isAncestorOf(name));
+        return OURS.isAncestorOf(name) && !APPLIED.matcher(name.toString()).matches();
     }
 }

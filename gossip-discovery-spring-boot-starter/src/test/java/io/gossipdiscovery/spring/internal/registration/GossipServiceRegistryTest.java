@@ -57,10 +57,10 @@ class GossipServiceRegistryTest {
 
     @Test
     void cancelOverrideRestoresTheStatusOfTheApplication() {
-        registration.update(CART.withStatus(STARTING));
+        RegistrationState.of(registration).setStatus(STARTING);
         registry.register(registration);
         registry.setStatus(registration, "OUT_OF_SERVICE");
-        registration.update(CART);
+        RegistrationState.of(registration).setStatus(UP);
         registry.register(registration);
         awaitStatus(InstanceStatus.OUT_OF_SERVICE);
 
@@ -72,9 +72,9 @@ class GossipServiceRegistryTest {
 
     @Test
     void anUpdateReplacesTheInstance() {
-        registration.update(CART.withStatus(STARTING));
+        RegistrationState.of(registration).setStatus(STARTING);
         registry.register(registration);
-        registration.update(CART);
+        RegistrationState.of(registration).setStatus(UP);
 
         registry.update(registration);
 
@@ -96,7 +96,7 @@ class GossipServiceRegistryTest {
     void anOperatorCannotEndDraining() {
         registry.register(registration);
         registry.setStatus(registration, "UP");
-        registration.update(CART.withStatus(DRAINING));
+        RegistrationState.of(registration).setStatus(DRAINING);
         registry.register(registration);
 
         awaitStatus(DRAINING);

@@ -1,4 +1,4 @@
-package io.gossipdiscovery.spring.registration;
+package io.gossipdiscovery.spring.internal.registration;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,15 +13,19 @@ import java.util.Set;
  * work on a snapshot.
  */
 final class LiveMetadata extends AbstractMap<String, String> {
-    private final GossipRegistration registration;
+    private final RegistrationState state;
 
-    LiveMetadata(GossipRegistration registration) {
-        this.registration = registration;
+    LiveMetadata(RegistrationState state) {
+        this.state = state;
+    }
+
+    RegistrationState state() {
+        return state;
     }
 
     @Override
     public @Nullable String put(String key, @Nullable String value) {
-        return registration.setMetadata(key, value);
+        return state.setMetadata(key, value);
     }
 
     @Override
@@ -29,12 +33,12 @@ final class LiveMetadata extends AbstractMap<String, String> {
         return new AbstractSet<>() {
             @Override
             public int size() {
-                return registration.metadataNow().size();
+                return state.current().getMetadata().size();
             }
 
             @Override
             public Iterator<Entry<String, String>> iterator() {
-                return new Entries(registration.metadataNow());
+                return new Entries(state.current().getMetadata());
             }
         };
     }
