@@ -167,6 +167,7 @@ public interface GossipDiscovery extends AutoCloseable {
     CompletableFuture<Visibility> drain(Duration timeout);
 
     /** Returns the API for publish/subscribe and request/response messaging between nodes. */
+    @UnstableApi
     Messaging messaging();
 
     /**

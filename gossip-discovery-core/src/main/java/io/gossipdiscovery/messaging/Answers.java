@@ -1,5 +1,6 @@
 package io.gossipdiscovery.messaging;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.NodeId;
 
 import java.util.Collections;
@@ -17,6 +18,7 @@ import java.util.Objects;
  *     handler failed
  * @since 0.1.0
  */
+@UnstableApi
 public record Answers(Map<NodeId, byte[]> answers, List<NodeId> missing) {
     /**
      * Copies the map and the list, and keeps their order.

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.messaging;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Subscription;
 
 import java.util.function.Consumer;
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
  * @see Messaging#newEventQueue
  * @since 0.1.0
  */
+@UnstableApi
 public interface EventQueue extends Subscription {
     /** Passes all events with this name to the subscriber, from now on. */
     Subscription subscribe(String name, Consumer<UserEvent> subscriber);

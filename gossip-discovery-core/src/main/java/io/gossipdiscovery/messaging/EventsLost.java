@@ -1,5 +1,6 @@
 package io.gossipdiscovery.messaging;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.NodeId;
 
 import java.util.Objects;
@@ -15,6 +16,7 @@ import java.util.Objects;
  * @param to number of the last event that may be missing
  * @since 0.1.0
  */
+@UnstableApi
 public record EventsLost(NodeId publisher, long from, long to) {
     /**
      * Checks the components.

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.messaging;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
@@ -32,6 +33,7 @@ import java.util.function.Predicate;
  *
  * @since 0.1.0
  */
+@UnstableApi
 public interface Messaging {
     /**
      * Publishes an event to all live members. Returns at once.

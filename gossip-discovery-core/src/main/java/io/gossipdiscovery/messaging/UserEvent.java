@@ -1,5 +1,6 @@
 package io.gossipdiscovery.messaging;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.NodeId;
 
 import java.util.Objects;
@@ -13,6 +14,7 @@ import java.util.Objects;
  * @param payload must not be changed
  * @since 0.1.0
  */
+@UnstableApi
 public record UserEvent(NodeId publisher, long number, String name, byte[] payload) {
     /**
      * Checks the components.

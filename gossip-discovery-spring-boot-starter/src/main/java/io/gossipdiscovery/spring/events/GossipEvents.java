@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.events;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.model.NodeId;
 
@@ -26,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * @since 0.1.0
  */
+@UnstableApi
 public interface GossipEvents {
     /**
      * Publishes an event to all applications. Returns at once.
@@ -57,5 +59,6 @@ public interface GossipEvents {
      *     not of the expected type
      * @param <T> type of the answers
      */
+    @UnstableApi
     record Replies<T>(Map<NodeId, T> answers, List<NodeId> missing) {}
 }

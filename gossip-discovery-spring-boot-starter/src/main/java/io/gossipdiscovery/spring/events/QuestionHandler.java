@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.events;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+
 import java.util.Objects;
 import java.util.function.Function;
 
@@ -16,6 +18,7 @@ import java.util.function.Function;
  * @param answer must return quickly, because questions are answered one at a time
  * @since 0.1.0
  */
+@UnstableApi
 public record QuestionHandler<Q>(Class<Q> type, Function<Q, ?> answer) {
     /**
      * Checks the components.
