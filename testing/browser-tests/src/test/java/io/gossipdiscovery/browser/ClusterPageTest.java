@@ -84,6 +84,7 @@ class ClusterPageTest {
         cluster.awaitCallable(3);
         browser.open(cluster.url("/actuator/gossip"));
         browser.await(".counts", "3 up");
+        browser.await("#compare + div", "All 2 other members have the same view");
         browser.click("[data-settings]");
         browser.await("#compare + div", "all 3 members had version");
 

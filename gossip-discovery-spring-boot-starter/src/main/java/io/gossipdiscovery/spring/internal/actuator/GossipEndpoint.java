@@ -105,28 +105,6 @@ public final class GossipEndpoint {
                 .orElse(null);
     }
 
-    /**
-     * Fetches another node's member list and compares it with the local list. Takes up to 2 s.
-     *
-     * @param member address, name or instance id of the member to compare with
-     * @param part must be {@code differences}
-     */
-    @ReadOperation
-    public @Nullable DifferencesDescriptor compare(@Selector String member, @Selector String part) {
-        return node.running()
-                .filter(running -> part.equals("differences"))
-                .flatMap(
-                        running ->
-                                address(running, member)
-                                        .flatMap(
-                                                address ->
-                                                        NodeAccess.inspect(running)
-                                                                .explain(address)
-                                                                .member())
-                                        .map(found -> DifferencesDescriptor.read(running, found)))
-                .orElse(null);
-    }
-
     private ClusterDescriptor report(
             GossipDiscovery running, @Nullable String lastVersion, boolean comparesSettings) {
         SettingsComparison settings =

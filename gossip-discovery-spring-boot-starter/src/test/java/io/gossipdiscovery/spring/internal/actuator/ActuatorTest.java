@@ -257,26 +257,6 @@ class ActuatorTest {
     }
 
     @Test
-    void theEndpointComparesTheViewsOfTwoMembers() {
-        String address = stock.getBean(GossipNode.class).discovery().self().address().toString();
-        await().atMost(LIMIT)
-                .untilAsserted(
-                        () ->
-                                assertThat(
-                                                JsonPath.<Map<String, Object>>read(
-                                                        get(
-                                                                shop,
-                                                                "gossip/"
-                                                                        + address
-                                                                        + "/differences"),
-                                                        "$"))
-                                        .containsOnlyKeys(
-                                                "name", "address", "time", "total", "differences")
-                                        .containsEntry("address", address)
-                                        .containsEntry("total", 0));
-    }
-
-    @Test
     void theEndpointComparesTheSettingsOfAllMembers() {
         Map<String, Object> settings =
                 JsonPath.read(get(shop, "gossip?settings=true"), "$.settings");
@@ -288,7 +268,7 @@ class ActuatorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"127.0.0.9:1", "nonsense", "127.0.0.9:1/differences", "shop/more"})
+    @ValueSource(strings = {"127.0.0.9:1", "nonsense", "shop/more"})
     void anUnknownMemberIsNotFound(String address) {
         assertThat(
                         client(shop)

@@ -41,21 +41,11 @@ export interface Detection {
     removedAfterMillis: number;
 }
 
-export interface DifferencesDescriptor {
-    name: string;
-    address: string;
-    time: Instant;
-    failure?: Failure;
-    total: number;
-    differences: DifferencesDescriptorDifference[];
-}
-
-export interface DifferencesDescriptorDifference {
-    name: string;
-    address: string;
-    here?: StateDescriptor;
-    there?: StateDescriptor;
-    since?: Instant;
+export interface Difference {
+    setting: string;
+    value: string;
+    common: string;
+    members: string[];
 }
 
 export interface EjectionDescriptor {
@@ -123,11 +113,6 @@ export interface FailoverDescriptor {
     shares: Record<string, number>;
     lastResort: boolean;
 }
-
-export type Failure =
-    | 'CONNECTION_REFUSED'
-    | 'NO_REPLY'
-    | 'INVALID';
 
 export type FailureEvidence =
     | 'NO_REPLY'
@@ -356,14 +341,7 @@ export interface SettingsComparison {
     members: string[];
     missing: string[];
     common: Record<string, string>;
-    differences: SettingsComparisonDifference[];
-}
-
-export interface SettingsComparisonDifference {
-    setting: string;
-    value: string;
-    common: string;
-    members: string[];
+    differences: Difference[];
 }
 
 export interface SiteDescriptor {
@@ -390,12 +368,6 @@ export type State =
     | 'CONNECTING'
     | 'DISCONNECTED'
     | 'EXPORT_ONLY';
-
-export interface StateDescriptor {
-    state: InstanceDisplayState;
-    version?: string;
-    revision?: number;
-}
 
 export interface StepDescriptor {
     at: Instant;

@@ -5,7 +5,7 @@ import { closestTo, element, focusOn } from './lib/dom.js';
 import { html, render } from './lib/draw.js';
 import { change, createView, page } from './page.js';
 import { pointer } from './pointer.js';
-import { readSettings, refreshDetails } from './refresh.js';
+import { readSettings, refreshExplanation } from './refresh.js';
 import { explanationAsText } from './sections/panel.js';
 import { focusNextTrouble, moveFocus } from './tile-focus.js';
 
@@ -29,7 +29,7 @@ let origin = null;
 function showMember(name) {
     origin = document.activeElement;
     change({ shown: name, hint: undefined });
-    refreshDetails();
+    refreshExplanation();
     document.getElementById('panel-title')?.focus({ preventScroll: true });
 }
 
@@ -123,7 +123,7 @@ function textToCopy(what, button) {
 /** @param {KeyboardEvent} event */
 export function keyPressed(event) {
     const tile = closestTo(event, '.tile');
-    const isTyping = closestTo(event, 'input, select, textarea, dialog');
+    const isTyping = closestTo(event, 'input, textarea, dialog');
     if (event.ctrlKey || event.metaKey || event.altKey) {
         return;
     }
@@ -210,9 +210,6 @@ export function fieldChanged({ target }) {
     const { name, value, checked } = /** @type {HTMLInputElement} */ (target);
     if (name === 'q') {
         change({ query: value });
-    } else if (name === 'with') {
-        change({ comparedWith: value });
-        refreshDetails();
     } else if (name === 'letters') {
         localStorage.setItem(LETTERS, checked ? 'on' : 'off');
     }

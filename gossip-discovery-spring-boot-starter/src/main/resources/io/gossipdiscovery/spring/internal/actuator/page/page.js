@@ -42,13 +42,12 @@ export const page = {
     showsAllEntries: false,
 };
 
-/** Reads the state that a link carries: ?q=stock+zone:b&show=stock-7&with=cart-2 */
+/** Reads the state that a link carries: ?q=stock+zone:b&show=stock-7 */
 export function readLocation() {
     const parameters = new URLSearchParams(location.search);
     return {
         query: parameters.get('q') ?? '',
         shown: parameters.get('show') ?? '',
-        comparedWith: parameters.get('with') ?? '',
     };
 }
 
@@ -58,7 +57,7 @@ export function readLocation() {
  * @param {boolean} isNewEntry
  */
 function writeLocation(isNewEntry) {
-    const state = Object.entries({ q: page.query, show: page.shown, with: page.comparedWith });
+    const state = Object.entries({ q: page.query, show: page.shown });
     const parameters = new URLSearchParams(state.filter(([, value]) => value));
     const url = parameters.size ? `?${parameters}`.replaceAll('%3A', ':') : location.pathname;
     history[isNewEntry ? 'pushState' : 'replaceState'](null, '', url);
@@ -76,7 +75,7 @@ export function change(changes) {
         places.clear();
         page.layout = undefined;
     }
-    if (page.query !== before.query || page.shown !== before.shown || page.comparedWith !== before.comparedWith) {
+    if (page.query !== before.query || page.shown !== before.shown) {
         writeLocation(page.shown !== before.shown);
     }
     draw();
@@ -126,13 +125,7 @@ export function createView() {
         problems: query ? searchProblems(report.problems, { instances, absent, sites }) : report.problems,
         rollouts,
         entries: listEntries(cluster, query ? { instances, absent } : undefined, rollouts, now),
-        comparedWith: memberToCompare(),
     };
-}
-
-/** Returns the member that the reader chose, or one that disagrees, or undefined. */
-export function memberToCompare() {
-    return page.comparedWith || page.cluster?.others.find(member => member.agrees === false)?.name;
 }
 
 /** Draws the page. The element under the mouse pointer stays in place, even if content above it grows. */

@@ -3,17 +3,16 @@
 import { setCalls } from './facts/calls.js';
 import { readCluster } from './facts/cluster.js';
 import { SECOND } from './facts/text.js';
-import { change, draw, memberToCompare, nodeTime, page } from './page.js';
+import { change, draw, nodeTime, page } from './page.js';
 
-/** @import { ClusterDescriptor, DifferencesDescriptor, ExplanationDescriptor } from './endpoint.js' */
-/** @import { Details, Report } from './types.js' */
+/** @import { ClusterDescriptor, ExplanationDescriptor } from './endpoint.js' */
+/** @import { Report } from './types.js' */
 
 const INTERVAL = SECOND;
 const TIMEOUT = 5 * SECOND;
 
 /** An open explanation is read again after this time, or if something has changed. */
 const EXPLANATION_AGE = 5 * SECOND;
-const COMPARISON_AGE = 10 * SECOND;
 
 /** @type {number | undefined} */
 let timer;
@@ -43,7 +42,6 @@ async function ask(path) {
 
 const askReport = /** @type {(query: string) => Promise<ClusterDescriptor>} */ (ask);
 const askExplanation = /** @type {(path: string) => Promise<ExplanationDescriptor>} */ (ask);
-const askDifferences = /** @type {(path: string) => Promise<DifferencesDescriptor>} */ (ask);
 
 /** Reads the endpoint now, and again after a second. */
 export async function refresh() {
@@ -64,7 +62,7 @@ export async function refresh() {
         change({ failedSince: page.failedSince ?? nodeTime(), failure });
     } else {
         receive(answer);
-        refreshDetails();
+        refreshExplanation();
     }
 }
 
@@ -84,50 +82,25 @@ function receive(answer) {
     change({ report, cluster, receivedAt: performance.now(), failedSince: undefined, failure: '' });
 }
 
-/** Reads the open explanation and the comparison again if they are old. */
-export function refreshDetails() {
-    const { shown, explanation, comparison, report } = page;
-    if (shown && (isOld(explanation, shown, EXPLANATION_AGE) || explanation?.version !== report?.version)) {
-        readDetails(shown, explanation, askExplanation, details => (page.explanation = details));
+/** Reads the open explanation again if it is old, and draws the page with it. */
+export async function refreshExplanation() {
+    const { shown, cluster, report } = page;
+    const last = page.explanation?.isFor === shown ? page.explanation : undefined;
+    const isFresh = last && last.version === report?.version && performance.now() - last.askedAt <= EXPLANATION_AGE;
+    if (!shown || isFresh) {
+        return;
     }
-    const other = memberToCompare();
-    if (other && isOld(comparison, other, COMPARISON_AGE)) {
-        const read = /** @param {string} path */ path => askDifferences(`${path}/differences`);
-        readDetails(other, comparison, read, details => (page.comparison = details));
-    }
-}
-
-/**
- * @param {Details<unknown> | undefined} details
- * @param {string} member
- * @param {number} age
- */
-function isOld(details, member, age) {
-    return details?.isFor !== member || performance.now() - details.askedAt > age;
-}
-
-/**
- * Reads something about a member, and draws the page with it.
- *
- * @template Answer
- * @param {string} member
- * @param {Details<Answer> | undefined} before what the page has now, perhaps about another member
- * @param {(path: string) => Promise<Answer>} read
- * @param {(details: Details<Answer>) => void} store
- */
-async function readDetails(member, before, read, store) {
-    const instance = page.cluster?.instances.find(it => it.name === member);
+    const instance = cluster?.instances.find(it => it.name === shown);
     const address = instance?.ended
         ? instance.id // another process has its address
-        : (instance?.node ?? page.cluster?.members.find(it => it.name === member)?.address);
-    const request = { isFor: member, askedAt: performance.now(), version: page.report?.version };
-    const last = before?.isFor === member ? before.answer : undefined;
+        : (instance?.node ?? cluster?.members.find(it => it.name === shown)?.address);
+    const request = { isFor: shown, askedAt: performance.now(), version: report?.version };
     // Record the request now, so that it is not sent again while the response is pending.
-    store({ ...request, answer: last });
+    page.explanation = { ...request, answer: last?.answer };
     if (address) {
         // If this fails, the last answer stays, and the next refresh says that this node does not answer.
-        const answer = await read(`/${encodeURIComponent(address)}`).catch(() => last);
-        store({ ...request, answer });
+        const answer = await askExplanation(`/${encodeURIComponent(address)}`).catch(() => last?.answer);
+        page.explanation = { ...request, answer };
         draw();
     }
 }

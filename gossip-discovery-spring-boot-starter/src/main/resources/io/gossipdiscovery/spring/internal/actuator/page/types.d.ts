@@ -140,11 +140,11 @@ export interface Panel {
 }
 
 /** The latest request about one member, and the latest answer about it. */
-export interface Details<Answer> {
+export interface Details {
     isFor: string;
     askedAt: number; // on the clock of the browser
     version?: string; // of the report at that time
-    answer?: Answer;
+    answer?: json.ExplanationDescriptor;
 }
 
 /** The settings of all members. There is no answer while the node asks them. */
@@ -157,14 +157,12 @@ export interface Settings {
 export interface Page {
     query: string;
     shown: string; // the member in the panel
-    comparedWith: string;
     report?: Report; // the latest answer of the endpoint
     cluster?: Cluster;
     receivedAt: number; // when the answer came, on the clock of the browser
     failedSince?: number; // since when this node does not answer, on the clock of the node
     failure: string; // why it does not answer, if that is known
-    explanation?: Details<json.ExplanationDescriptor>; // what this node knows about the shown member
-    comparison?: Details<json.DifferencesDescriptor>; // what another member sees differently
+    explanation?: Details; // what this node knows about the shown member
     settings?: Settings; // if the reader asked for them
     hint?: { key?: string; left: number; top: number }; // the instance that the tooltip describes, and its position
     layout?: Layout; // of the services
@@ -174,7 +172,7 @@ export interface Page {
 }
 
 /** What the sections draw: the page after the first answer, and what follows from it. */
-export interface View extends Omit<Page, 'comparedWith'> {
+export interface View extends Page {
     report: Report;
     cluster: Cluster;
     layout: Layout;
@@ -185,5 +183,4 @@ export interface View extends Omit<Page, 'comparedWith'> {
     problems: json.Problem[]; // those of the services, sites and members that match the query
     rollouts: Rollout[];
     entries: Entry[];
-    comparedWith?: string;
 }

@@ -314,7 +314,7 @@ function whereCallsGo({ instances, absent }, failed) {
 }
 
 /** @param {View} view */
-function disagreement({ cluster, comparison, now }) {
+function disagreement({ cluster, now }) {
     const others = cluster.others.filter(
         member => member.agrees === false && now - (member.disagreesSince ?? now) >= LONG_DISAGREEMENT,
     );
@@ -322,12 +322,10 @@ function disagreement({ cluster, comparison, now }) {
         return undefined;
     }
     const [{ name, disagreesSince = now }] = others;
-    const total = comparison?.answer?.name === name && comparison.answer.total;
-    const about = total ? html`about <a href="#compare">${countOf(total, 'instance')}</a> ` : '';
     return {
         fact:
             others.length === 1
-                ? html`${name} disagrees ${about}since ${clock(disagreesSince)}.`
+                ? `${name} disagrees since ${clock(disagreesSince)}.`
                 : `${others.length} members disagree with this node.`,
         effect: `The other ${countOf(cluster.live.length - others.length, 'member')} agree.`,
     };

@@ -61,7 +61,7 @@ function drawSettingDifferences(cluster, differences) {
  * @param {Cluster} cluster
  * @param {string[]} addresses
  */
-function namesOf(cluster, addresses) {
+export function namesOf(cluster, addresses) {
     /** @param {string} address */
     const nameOf = address => cluster.members.find(member => member.address === address)?.name ?? address;
     const names = addresses.map(nameOf).sort(compareNames);
