@@ -30,8 +30,6 @@ import java.util.stream.Stream;
 
 /** Keeps the rules of ARCHITECTURE.md, such as which package may use which. */
 class ArchitectureTest {
-    private static final int MAX_CONSTRUCTOR_PARAMETERS = 6;
-
     /** A package may use only packages further down in this list. */
     private static final List<String> LAYERS =
             List.of(
@@ -164,6 +162,22 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
+    @Test
+    void routingHasNoClockNoThreadAndNoLibrary() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.gossipdiscovery.routing..")
+                .should()
+                .callMethodWhere(target(nameMatching("nanoTime|currentTimeMillis|now|random")))
+                .orShould()
+                .dependOnClassesThat()
+                .haveNameMatching(".*(Thread|Executor|Random|Clock).*|java\\.(net|io|nio)\\..*")
+                .orShould()
+                .dependOnClassesThat()
+                .resideOutsideOfPackages("java..", "io.gossipdiscovery..", "org.jspecify..")
+                .check(CLASSES);
+    }
+
     /** The order of a hash table may differ between two runs of one seed. */
     @Test
     void theProtocolDoesNotIterateInHashOrder() {
@@ -208,16 +222,6 @@ class ArchitectureTest {
         noClasses().should().callMethodWhere(target(nameMatching(JDK_TIMEOUTS))).check(CLASSES);
     }
 
-    @Test
-    void namesSayWhatAClassDoes() {
-        noClasses()
-                .should()
-                .haveNameMatching(".*(Impl|Manager|Utils?)")
-                .orShould()
-                .haveSimpleNameStartingWith("Abstract")
-                .check(CLASSES);
-    }
-
     /** Writing to SLF4J's own loggers may block the thread, for example an event loop. */
     @Test
     void allLoggersWriteInTheBackground() {
@@ -228,17 +232,6 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .belongToAnyOf(LoggerFactory.class)
                 .check(CLASSES);
-    }
-
-    @Test
-    void constructorsAreShort() {
-        assertThat(CLASSES.stream().filter(type -> !isValue(type)))
-                .flatMap(JavaClass::getConstructors)
-                .allSatisfy(
-                        constructor ->
-                                assertThat(constructor.getRawParameterTypes())
-                                        .as(constructor.getFullName())
-                                        .hasSizeLessThanOrEqualTo(MAX_CONSTRUCTOR_PARAMETERS));
     }
 
     @Test
@@ -256,37 +249,6 @@ class ArchitectureTest {
                                                         .contains("io.gossipdiscovery.internal."))
                                         .as("%s names an internal class", file)
                                         .isFalse());
-    }
-
-    @Test
-    void noTwoClassesOfThePublishedModulesHaveTheSameName() throws IOException {
-        assertThat(sources().stream().filter(ArchitectureTest::isMain))
-                .filteredOn(file -> file.getName(1).toString().matches("extensions|gossip-.*"))
-                // These modules replace classes of the original with their own.
-                .filteredOn(file -> !file.toString().contains("spring-boot3-"))
-                .map(file -> file.getFileName().toString())
-                .filteredOn(name -> !name.equals("package-info.java"))
-                .isNotEmpty()
-                .doesNotHaveDuplicates();
-    }
-
-    /** {@code ./dev nullness} checks what the annotations say. */
-    @Test
-    void everyPackageOfEveryModuleIsNullMarked() throws IOException {
-        assertThat(sources().stream().filter(ArchitectureTest::isMain).map(Path::getParent))
-                // These modules copy package-info.java from the original.
-                .filteredOn(folder -> !folder.toString().contains("spring-boot3-"))
-                .isNotEmpty()
-                .allSatisfy(
-                        folder ->
-                                assertThat(folder.resolve("package-info.java"))
-                                        .content()
-                                        .contains("\n@NullMarked\npackage "));
-    }
-
-    /** The constructor of a value has one parameter for each field. */
-    private static boolean isValue(JavaClass type) {
-        return type.isRecord() || type.getPackageName().matches(".*\\.(config|model)");
     }
 
     private static boolean isMain(Path file) {

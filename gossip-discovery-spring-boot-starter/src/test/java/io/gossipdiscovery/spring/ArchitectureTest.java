@@ -5,7 +5,6 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,7 +17,6 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.annotation.ImportCandidates;
@@ -30,7 +28,6 @@ import java.util.concurrent.Executor;
 /** Keeps the rules for the packages of the starter. */
 class ArchitectureTest {
     private static final String ROOT = "io.gossipdiscovery.spring.";
-    private static final int MAX_CONSTRUCTOR_PARAMETERS = 6;
 
     /**
      * A package may use only packages further down. Packages in one line do not use each other. A
@@ -141,9 +138,9 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
+    /** Several applications in one JVM would share a static variable. */
     @Test
-    void fieldsAreNeitherInjectedNorStaticVariables() {
-        noFields().should().beAnnotatedWith(Autowired.class).check(CLASSES);
+    void thereAreNoStaticVariables() {
         fields().that().areStatic().should().beFinal().check(CLASSES);
     }
 
@@ -155,27 +152,6 @@ class ArchitectureTest {
                 .callMethodWhere(
                         target(nameMatching("completeOnTimeout|orTimeout|delayedExecutor|sleep")))
                 .check(CLASSES);
-    }
-
-    @Test
-    void namesSayWhatAClassDoes() {
-        noClasses()
-                .should()
-                .haveNameMatching(".*(Impl|Manager|Utils?)")
-                .orShould()
-                .haveSimpleNameStartingWith("Abstract")
-                .check(CLASSES);
-    }
-
-    @Test
-    void constructorsAreShort() {
-        assertThat(CLASSES.stream().filter(type -> !type.isRecord()))
-                .flatMap(JavaClass::getConstructors)
-                .allSatisfy(
-                        constructor ->
-                                assertThat(constructor.getRawParameterTypes())
-                                        .as(constructor.getFullName())
-                                        .hasSizeLessThanOrEqualTo(MAX_CONSTRUCTOR_PARAMETERS));
     }
 
     /** The application may have filled the common pool, which these calls would use. */

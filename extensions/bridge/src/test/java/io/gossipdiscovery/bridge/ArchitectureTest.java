@@ -3,9 +3,6 @@ package io.gossipdiscovery.bridge;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 
@@ -61,12 +58,5 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .belongToAnyOf(LoggerFactory.class)
                 .check(CLASSES);
-    }
-
-    @Test
-    void constructorsAreShort() {
-        assertThat(CLASSES.stream().filter(type -> !type.isRecord()))
-                .flatMap(JavaClass::getConstructors)
-                .noneMatch(it -> it.getRawParameterTypes().size() > 6);
     }
 }

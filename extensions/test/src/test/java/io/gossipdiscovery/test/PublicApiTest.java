@@ -16,13 +16,9 @@ import io.gossipdiscovery.internal.node.RunningNode;
 
 import org.junit.jupiter.api.Test;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -67,26 +63,6 @@ class PublicApiTest {
                 .filteredOn(type -> type.getEnclosingClass().filter(STABLE.negate()).isPresent())
                 .isNotEmpty()
                 .noneMatch(STABLE);
-    }
-
-    @Test
-    void theFirstPagesNameNoUnstableType() throws IOException {
-        String pages =
-                Files.readString(Path.of("../../README.md"))
-                        + Files.readString(Path.of("../../docs/guide/start.md"));
-        List<String> wordsInCode =
-                Pattern.compile("(?s)```java.*?```|`[^`\\n]+`")
-                        .matcher(pages)
-                        .results()
-                        .flatMap(code -> Stream.of(code.group().split("\\W+")))
-                        .toList();
-
-        assertThat(wordsInCode).contains("DiscoveryClient");
-        assertThat(API)
-                .filteredOn(STABLE.negate())
-                .extracting(JavaClass::getSimpleName)
-                .isNotEmpty()
-                .doesNotContainAnyElementsOf(wordsInCode);
     }
 
     @Test

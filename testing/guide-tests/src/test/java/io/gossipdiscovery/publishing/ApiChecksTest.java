@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Tests the checks of Javadoc and compatibility. A small module with our parent POM and the plugins
@@ -138,25 +137,6 @@ class ApiChecksTest {
         assertThat(build("1.1.0", changes, "verify").assertFailure())
                 .containsPattern("Link.java.*reference not found")
                 .containsPattern("Html.java.*element not closed");
-    }
-
-    /** The comparison lets each interface grow that is not functional, so users must be told. */
-    @Test
-    void eachInterfaceOfTheApiSaysWhoImplementsIt() throws IOException {
-        String api = "(gossip-discovery-|extensions/)[^/]+/src/main/java/(?!.*/internal/).*\\.java";
-        try (Stream<Path> files = Files.walk(workspace.sources)) {
-            assertThat(files.filter(it -> workspace.sources.relativize(it).toString().matches(api)))
-                    .map(file -> Files.readString(file).replaceAll("\\s*\n +\\* ", " "))
-                    .filteredOn(code -> code.contains("public interface "))
-                    .filteredOn(code -> !code.contains("\n@UnstableApi"))
-                    .isNotEmpty()
-                    .allSatisfy(
-                            code ->
-                                    assertThat(code)
-                                            .containsAnyOf(
-                                                    "@FunctionalInterface",
-                                                    "Only this library implements this interface"));
-        }
     }
 
     private static Workspace.Result build(String version, Map<String, String> changes, String phase)

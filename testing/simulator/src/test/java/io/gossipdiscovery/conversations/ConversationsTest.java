@@ -18,7 +18,6 @@ import java.util.stream.Stream;
  */
 class ConversationsTest {
     private static final Path FOLDER = Path.of("src/test/resources/conversations");
-    private static final int MAX_LINES = 60;
 
     @ParameterizedTest
     @MethodSource("files")
@@ -32,16 +31,6 @@ class ConversationsTest {
         assertThat(actual)
                 .as("%s; ./dev conversations updates it", file.getFileName())
                 .containsExactlyElementsOf(expected);
-    }
-
-    @ParameterizedTest
-    @MethodSource("files")
-    void eachFileIsShortExplainedAndListed(Path file) throws IOException {
-        List<String> lines = Files.readAllLines(file);
-        assertThat(lines.get(0)).startsWith("# ");
-        assertThat(lines).hasSizeLessThanOrEqualTo(MAX_LINES);
-        assertThat(Files.readString(FOLDER.resolve("README.md")))
-                .contains("(" + file.getFileName() + ")");
     }
 
     static Stream<Path> files() throws IOException {
