@@ -105,9 +105,9 @@ public final class TcpProbe implements AutoCloseable {
     }
 
     /**
-     * Connects as {@link #of} does, and then {@linkplain #awaitServer waits} for the server to send
-     * data or close the connection. This shows that the server process is responsive. The timeout
-     * applies separately to connecting and to waiting.
+     * Connects as {@link #of} does, and then waits for the server to send data or close the
+     * connection. This shows that the server process is responsive. The timeout applies separately
+     * to connecting and to waiting.
      */
     public static Result ofProgram(String host, int port, boolean isSecure, Duration timeout) {
         if (isBehindProxy(host, port, isSecure)) {
@@ -174,7 +174,7 @@ public final class TcpProbe implements AutoCloseable {
      *
      * @return whether the server has closed or reset the connection, or has sent data, in time
      */
-    public boolean awaitServer(int millis) {
+    private boolean awaitServer(int millis) {
         try {
             socket.shutdownOutput();
             socket.setSoTimeout(millis);

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.guides;
 
+import static io.gossipdiscovery.guides.Dependency.STARTER;
 import static io.gossipdiscovery.guides.Network.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 
 class CommandLineGuideIT extends GuideWalkthrough {
     /**
@@ -29,7 +31,7 @@ class CommandLineGuideIT extends GuideWalkthrough {
             """;
 
     CommandLineGuideIT() {
-        super("command-line.md", "python3", "mvn");
+        super("command-line.md", "mvn");
     }
 
     /** Runs outside the namespaces, because Maven may have to download its plugin. */
@@ -89,8 +91,11 @@ class CommandLineGuideIT extends GuideWalkthrough {
     }
 
     private static Server startService(Machine machine, String name, int port) {
-        String command =
-                "gossip run --service %s --version 1.5 --port %d -- python3 -m http.server %<d --bind 127.0.0.1";
-        return machine.start(command.formatted(name, port)).awaitOutput("is up");
+        return machine.startApplication(
+                        name,
+                        Set.of(STARTER),
+                        "spring.application.version: '1.5'",
+                        "server.port: " + port)
+                .awaitOutput("Started Application");
     }
 }

@@ -7,6 +7,8 @@ import static io.gossipdiscovery.guides.Network.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.network.GuidePage.Block;
+
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -38,7 +40,9 @@ class OtherLanguagesGuideIT extends GuideWalkthrough {
     @Test
     void clientsAndProxiesFindAProgram() {
         Machine laptop = on("10.0.0.1");
-        laptop.start(page.block("gossip run"));
+        Block program = page.block("--service orders");
+        Server terminal = laptop.start(program.text() + "wait");
+        eventually(() -> program.assertSampleIsIn(terminal.output()));
         laptop.start("python3 -m http.server 5432 --bind 127.0.0.1");
         Server agent = laptop.start(page.block("gossip agent --consul"));
         lookUpOrders(laptop);
@@ -67,6 +71,38 @@ class OtherLanguagesGuideIT extends GuideWalkthrough {
         laptop.startApplication(
                 "shop", Set.of(STARTER, BRIDGE), page.block("gossip.discovery.bridge").text());
         lookUpOrders(laptop);
+    }
+
+    @Test
+    void noCallFailsWhileAProgramStopsInTheOrderOfTheGuide() {
+        Machine laptop = on("10.0.0.1");
+        // Each of the two programs answers with the name of its directory.
+        laptop.run(
+                "mkfifo stop; for it in stops stays; do mkdir $it; printf $it > $it/origin; done");
+        String start = page.block("--service orders").text();
+        Server terminal =
+                laptop.start(
+                        "cd stops\n"
+                                + start
+                                + "read < ../stop\n"
+                                + page.block("wait $agent").text()
+                                + "wait $program || echo \"The program ended with $?\"");
+        laptop.start("cd stays\n" + start.replace("8000", "8001") + "wait");
+        // Without retries, each call that reaches a stopped program fails.
+        Server shop =
+                laptop.startApplication(
+                        "shop",
+                        Set.of(STARTER),
+                        "calls: orders",
+                        "gossip.discovery.load-balancer.retry: false");
+        shop.awaitAnswersFrom("stops", "stays");
+
+        laptop.run("echo > stop");
+
+        terminal.awaitOutput("The program ended with 143");
+        shop.awaitAnswersFrom("stays");
+        shop.assertNoCallFailed();
+        assertThat(terminal.output()).contains("This agent drains orders at 127.0.0.1:8000");
     }
 
     @Test

@@ -24,19 +24,11 @@ import java.time.temporal.ChronoUnit;
  * SLF4J's simple logger, which would clutter each message with structured key-value pairs.
  */
 public final class Log implements SLF4JServiceProvider {
-    private static final String COMMANDS = "io.gossipdiscovery.cli.";
+    private static volatile boolean isShown;
 
-    /**
-     * The minimum level for log messages of the node and the bridge, or null while logging is off.
-     */
-    private static volatile @Nullable Level lowest;
-
-    /**
-     * Turns logging on. The given minimum level applies to the node and the bridge, while the
-     * commands always log from INFO upwards.
-     */
-    public static void show(Level level) {
-        lowest = level;
+    /** Turns logging on, from the level INFO upwards. */
+    public static void show() {
+        isShown = true;
     }
 
     @Override
@@ -69,11 +61,6 @@ public final class Log implements SLF4JServiceProvider {
             this.name = name;
         }
 
-        private boolean shows(Level level) {
-            Level limit = lowest;
-            return limit != null && (level.toInt() >= limit.toInt() || name.startsWith(COMMANDS));
-        }
-
         @Override
         public boolean isTraceEnabled() {
             return false;
@@ -86,17 +73,17 @@ public final class Log implements SLF4JServiceProvider {
 
         @Override
         public boolean isInfoEnabled() {
-            return shows(Level.INFO);
+            return isShown;
         }
 
         @Override
         public boolean isWarnEnabled() {
-            return shows(Level.WARN);
+            return isShown;
         }
 
         @Override
         public boolean isErrorEnabled() {
-            return shows(Level.ERROR);
+            return isShown;
         }
 
         @Override

@@ -300,7 +300,7 @@ public final class ConsulApi implements RequestHandler {
         String reason;
         if (isRegistration) {
             reason =
-                    "This bridge does not register by Consul's API: switch the client's registration off, and start the program with `gossip run`.";
+                    "This bridge does not register by Consul's API: switch the client's registration off, and register the program with `gossip agent --service`.";
         } else if (area.matches("agent|catalog|health|status")) {
             reason =
                     "This bridge does not have this route: read instances with GET /v1/health/service/NAME.";

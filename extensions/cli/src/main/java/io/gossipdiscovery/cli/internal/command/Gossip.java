@@ -7,7 +7,6 @@ import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.DefaultPort;
 import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
 import io.gossipdiscovery.cli.internal.node.AgentCommand;
-import io.gossipdiscovery.cli.internal.node.RunCommand;
 import io.gossipdiscovery.cli.internal.node.SharedOptions;
 import io.gossipdiscovery.internal.shared.TextSanitizer;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
@@ -19,7 +18,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -51,7 +49,7 @@ import java.util.regex.Pattern;
             "",
             "If the cluster has a key, set it in the environment variable",
             Gossip.KEY_VARIABLE + ", or use --key-file.",
-            "A read-only key is enough, except for agent and run."
+            "A read-only key is enough, except for agent."
         },
         subcommands = {
             MembersCommand.class,
@@ -65,8 +63,7 @@ import java.util.regex.Pattern;
             WaitCommand.class,
             DebugCommand.class,
             ReadOnlyKeyCommand.class,
-            AgentCommand.class,
-            RunCommand.class
+            AgentCommand.class
         })
 public final class Gossip implements Callable<Integer>, SharedOptions {
     static final String KEY_VARIABLE = ClusterClient.KEY_VARIABLE;
@@ -148,13 +145,7 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
      * @param environment the environment variables, which are used only to read secrets
      */
     static CommandLine commandLine(Map<String, String> environment) {
-        CommandLine program =
-                new CommandLine(new Gossip(environment)) {
-                    @Override
-                    public ParseResult parseArgs(String... arguments) {
-                        return super.parseArgs(withoutFilesAfterOptions(arguments));
-                    }
-                };
+        CommandLine program = new CommandLine(new Gossip(environment));
         if (System.console() == null) {
             // In Git Bash on Windows, picocli would also send colors to pipes and files.
             program.setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
@@ -178,21 +169,6 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
                             }
                             throw e;
                         });
-    }
-
-    /**
-     * Escapes {@code @file} arguments after {@code --}, so that picocli passes them on instead of
-     * expanding them.
-     */
-    private static String[] withoutFilesAfterOptions(String[] arguments) {
-        String[] escaped = arguments.clone();
-        int end = List.of(arguments).indexOf("--");
-        for (int i = end + 1; end >= 0 && i < escaped.length; i++) {
-            if (escaped[i].startsWith("@") && escaped[i].length() > 1) {
-                escaped[i] = "@" + escaped[i];
-            }
-        }
-        return escaped;
     }
 
     /** Runs if the arguments name no command. */

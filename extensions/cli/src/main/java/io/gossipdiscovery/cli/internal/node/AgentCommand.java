@@ -15,7 +15,6 @@ import io.gossipdiscovery.internal.shared.TcpProbe;
 import io.gossipdiscovery.model.Subscription;
 
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,6 +24,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +34,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -57,6 +58,12 @@ public final class AgentCommand implements Callable<Integer> {
     private static final String COPY_FROM_VARIABLE = "GOSSIP_DISCOVERY_BRIDGE_COPYFROM";
     private static final String PORT = "[HOST:]PORT";
 
+    /**
+     * Maximum time to wait until all nodes know that a service drains or is withdrawn. After that,
+     * the agent continues to stop.
+     */
+    private static final Duration TELL_ALL = Duration.ofSeconds(2);
+
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli
     private SharedOptions shared;
@@ -65,11 +72,14 @@ public final class AgentCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
+    @Mixin private ServiceOptions serviceOptions = new ServiceOptions();
+
     @Option(
-            names = "--service",
-            paramLabel = "NAME=[HOST:]PORT",
-            description = "List this service while its port accepts connections. Repeatable")
-    private List<String> services = List.of();
+            names = "--drain",
+            paramLabel = "SECONDS",
+            description =
+                    "On SIGTERM, time for the last calls to this machine's services. Default: 1")
+    private double drainSeconds = 1;
 
     // The following options are looked up by name in setting().
 
@@ -154,8 +164,11 @@ public final class AgentCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Log.show(Level.INFO);
+        Log.show();
         try {
+            if (!(drainSeconds >= 0)) {
+                throw new IllegalArgumentException("--drain is negative. Write 0 or more seconds.");
+            }
             BridgeConfig config = bridgeConfig();
             Optional<SiteSettings> sites = ofLinks(siteOptions::config);
             GossipDiscovery node = nodeOptions.start(shared);
@@ -229,9 +242,11 @@ public final class AgentCommand implements Callable<Integer> {
     private void serve(GossipDiscovery node, BridgeConfig config, Optional<SiteSettings> sites)
             throws InterruptedException {
         List<FixedAddressService> fixed =
-                services.stream().map(it -> new FixedAddressService(node, it)).toList();
-        CountDownLatch stopped = new CountDownLatch(1);
-        Signals.handle(signal -> stopped.countDown(), "TERM", "INT", "HUP");
+                serviceOptions.services().stream()
+                        .map(it -> new FixedAddressService(node, it))
+                        .toList();
+        Semaphore signals = new Semaphore(0);
+        Signals.handle(signals::release, "TERM", "INT", "HUP");
         // Use one thread for each service, so that a probe that hangs does not delay the others.
         ScheduledExecutorService probes = Executors.newScheduledThreadPool(fixed.size());
         Bridge bridge = null;
@@ -246,7 +261,9 @@ public final class AgentCommand implements Callable<Integer> {
                                     node, config, links == null ? Map::of : links::counters);
             FatalErrors.endProcess();
             HeapShrinker.keep();
-            stopped.await();
+            signals.acquire();
+            // The bridge and the links are still open, so that their clients learn of the drain.
+            drainAndWithdraw(node, fixed, signals);
         } finally {
             if (links != null) {
                 links.close();
@@ -260,6 +277,34 @@ public final class AgentCommand implements Callable<Integer> {
     }
 
     /**
+     * Moves callers away from the services on this machine, and then removes these services. A
+     * further signal ends the wait for the last calls.
+     */
+    private void drainAndWithdraw(
+            GossipDiscovery node, List<FixedAddressService> fixed, Semaphore signals)
+            throws InterruptedException {
+        boolean isDraining = false;
+        for (FixedAddressService service : fixed) {
+            isDraining |= service.drain();
+        }
+        if (isDraining) {
+            tellAll(node);
+            signals.tryAcquire(Math.round(drainSeconds * 1000), TimeUnit.MILLISECONDS);
+        }
+        boolean isWithdrawn = false;
+        for (FixedAddressService service : fixed) {
+            isWithdrawn |= service.withdraw();
+        }
+        if (isWithdrawn) {
+            tellAll(node);
+        }
+    }
+
+    private static void tellAll(GossipDiscovery node) {
+        node.awaitVisible(1, TELL_ALL).exceptionally(failure -> null).join();
+    }
+
+    /**
      * Starts probing the services given with {@code --service}. Waits up to 2 s for the first
      * results, so that the bridge does not initially report these services as unknown.
      */
@@ -269,6 +314,9 @@ public final class AgentCommand implements Callable<Integer> {
             ServicePatterns notProbed,
             ScheduledExecutorService probes)
             throws InterruptedException {
+        fixed.stream()
+                .filter(it -> notProbed.matches(it.instance().service()))
+                .forEach(FixedAddressService::forbidProbes);
         Set<FixedAddressService> unchecked = ConcurrentHashMap.newKeySet();
         unchecked.addAll(fixed);
         CountDownLatch listed = new CountDownLatch(1);
@@ -281,9 +329,6 @@ public final class AgentCommand implements Callable<Integer> {
                 };
         Subscription watch = node.watch(catalog -> look.run());
         for (FixedAddressService service : fixed) {
-            if (notProbed.matches(service.instance().service())) {
-                service.forbidProbes();
-            }
             Runnable check =
                     () -> {
                         check(service, service.instance().canBeProbed());

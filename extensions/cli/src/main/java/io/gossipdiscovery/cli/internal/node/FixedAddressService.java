@@ -6,12 +6,15 @@ import io.gossipdiscovery.internal.shared.BackgroundLog;
 import io.gossipdiscovery.internal.shared.TcpProbe;
 import io.gossipdiscovery.internal.shared.node.Instances;
 import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +24,8 @@ import java.util.regex.Pattern;
 /**
  * A service at a fixed address that is announced by an agent (a node run from the command line).
  * The agent announces the service while its port accepts connections. If there are several agents,
- * the service stays listed as long as one of them can connect. Not thread-safe.
+ * the service stays listed as long as one of them can connect. A service on the agent's own machine
+ * can also have a health check, and is drained when the agent stops. Thread-safe.
  */
 final class FixedAddressService {
 
@@ -39,17 +43,21 @@ final class FixedAddressService {
     private final GossipDiscovery node;
     private volatile Instance instance;
     private final Holding holding;
+    private final @Nullable HttpHealthCheck health;
     private int silent;
     private int doubts;
-    private @Nullable Boolean wasUp;
+    private boolean isStopped;
+
+    /** The status that was logged last: UNKNOWN while the port is closed, and null at the start. */
+    private @Nullable InstanceStatus logged;
 
     /**
-     * Parses the option without announcing the service yet.
+     * Checks the options without announcing the service yet.
      *
-     * @param option {@code NAME=PORT} or {@code NAME=HOST:PORT}
-     * @throws IllegalArgumentException if it is wrong
+     * @throws IllegalArgumentException if an option is wrong
      */
-    FixedAddressService(GossipDiscovery node, String option) {
+    FixedAddressService(GossipDiscovery node, ServiceOptions.Service options) {
+        String option = options.address;
         Matcher parts = OPTION.matcher(option.toLowerCase(Locale.ROOT));
         if (!parts.matches() || Integer.parseInt(parts.group(4)) == 0) {
             throw new IllegalArgumentException(
@@ -64,6 +72,13 @@ final class FixedAddressService {
                             + option
                             + "', which other machines cannot call. Leave out the host, or name one that they can reach.");
         }
+        if (given != null && options.healthPath != null) {
+            throw new IllegalArgumentException(
+                    "--health checks only a service on this machine. Leave the host out of --service "
+                            + option
+                            + ", or run an agent on that host.");
+        }
+        health = options.healthPath == null ? null : new HttpHealthCheck(options.healthPath);
         String host = given != null ? given : node.self().address().host();
         int port = Integer.parseInt(parts.group(4));
         this.node = node;
@@ -71,12 +86,32 @@ final class FixedAddressService {
         String id = parts.group(1) + "-" + host.replace(':', '-') + "-" + port;
         // A service on this machine inherits the node's labels, such as the zone.
         Map<String, String> metadata =
-                holding == Holding.BESIDE ? NodeAccess.inspect(node).config().labels() : Map.of();
-        instance = Instance.of(parts.group(1), id, host, port).withMetadata(metadata);
+                new HashMap<>(
+                        holding == Holding.BESIDE
+                                ? NodeAccess.inspect(node).config().labels()
+                                : Map.of());
+        metadata.putAll(options.metadata());
+        Instance bare = Instance.of(parts.group(1), id, host, port);
+        try {
+            instance = bare.withMetadata(metadata);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "Change --tag or --metadata of --service " + option + ": " + e.getMessage(), e);
+        }
     }
 
-    /** Tells all nodes that they must not connect to the service in order to check it. */
-    void forbidProbes() {
+    /**
+     * Tells all nodes that they must not connect to the service in order to check it.
+     *
+     * @throws IllegalArgumentException if the service has a health check
+     */
+    synchronized void forbidProbes() {
+        if (health != null) {
+            throw new IllegalArgumentException(
+                    "--no-probe forbids the --health check of "
+                            + instance.service()
+                            + ". Remove one of them.");
+        }
         instance = instance.withMetadata(Instance.PROBE, "false");
     }
 
@@ -86,57 +121,123 @@ final class FixedAddressService {
 
     /**
      * Returns whether the service has been announced, but does not appear in the local catalog yet.
-     * Thread-safe.
      */
     boolean isOnItsWay() {
-        return node.held().get(instance.key()).isPresent() && listed().isEmpty();
+        return isHeld() && listed().isEmpty();
     }
 
     /**
      * Opens a test connection to the service, and announces the service if that succeeds. If
-     * connections are refused or keep timing out, this node eventually stops announcing it.
+     * connections are refused or keep timing out, this node eventually stops announcing it. While
+     * its health check fails, the service is announced as DOWN. This method blocks.
      */
     void probe() {
+        followNodeAddress();
+        TcpProbe.Result result = TcpProbe.once(instance.host(), instance.port());
+        if (result == TcpProbe.Result.ACCEPTED && health != null) {
+            update(result, health.failure(Address.of(instance.host(), instance.port())));
+        } else {
+            update(result);
+        }
+    }
+
+    private synchronized void followNodeAddress() {
         String nodeHost = node.self().address().host();
-        if (holding == Holding.BESIDE && !instance.host().equals(nodeHost)) {
-            node.held().release(instance.key()); // The node's address has changed.
+        if (!isStopped && holding == Holding.BESIDE && !instance.host().equals(nodeHost)) {
+            node.held().release(instance.key());
             instance = instance.withHost(nodeHost);
         }
-        update(TcpProbe.once(instance.host(), instance.port()));
+    }
+
+    /**
+     * Ignores all further checks. If this agent announces the service as UP and it runs on this
+     * machine, it is announced as DRAINING, so that callers move to other instances.
+     *
+     * @return whether the service is now draining
+     */
+    synchronized boolean drain() {
+        isStopped = true;
+        if (!isHeldBeside() || instance.status() != InstanceStatus.UP) {
+            return false;
+        }
+        node.held().hold(instance.withStatus(InstanceStatus.DRAINING), holding);
+        log.info(
+                "This agent drains {} at {}:{}",
+                instance.service(),
+                instance.host(),
+                instance.port());
+        return true;
+    }
+
+    /**
+     * Removes the service from all catalogs if it runs on this machine. A service on another
+     * machine does not stop with the agent, so it stays listed.
+     *
+     * @return whether the service was withdrawn
+     */
+    synchronized boolean withdraw() {
+        if (!isHeldBeside()) {
+            return false;
+        }
+        node.held().withdraw(instance.key());
+        return true;
+    }
+
+    private boolean isHeldBeside() {
+        return holding == Holding.BESIDE && isHeld();
+    }
+
+    private boolean isHeld() {
+        return node.held().get(instance.key()).isPresent();
     }
 
     void update(TcpProbe.Result result) {
+        update(result, Optional.empty());
+    }
+
+    private synchronized void update(TcpProbe.Result result, Optional<String> healthFailure) {
+        if (isStopped) {
+            return;
+        }
         boolean isSilent =
                 result == TcpProbe.Result.NO_REPLY || result == TcpProbe.Result.LOCAL_ERROR;
         silent = isSilent ? Math.min(silent + 1, TcpProbe.MAX_SILENT) : 0;
         if (result == TcpProbe.Result.ACCEPTED) {
-            hold();
+            hold(healthFailure);
         } else if (result == TcpProbe.Result.REFUSED || silent == TcpProbe.MAX_SILENT) {
             release(result == TcpProbe.Result.REFUSED ? "refuses connections" : "does not reply");
         }
     }
 
-    private void hold() {
+    private void hold(Optional<String> healthFailure) {
         doubts = 0;
+        instance =
+                instance.withStatus(
+                        healthFailure.isEmpty() ? InstanceStatus.UP : InstanceStatus.DOWN);
         // Announce the instance, unless another node already announces it with different
         // attributes. The two nodes would otherwise keep overwriting each other's announcement.
-        if (listed().filter(it -> !it.isOrphan() && !isEqual(it)).isEmpty()) {
+        if (isHeld() || listed().filter(it -> !it.isOrphan() && !isEqual(it)).isEmpty()) {
             node.held().hold(instance, holding);
         }
-        if (!Boolean.TRUE.equals(wasUp)) {
+        if (logged != instance.status() && healthFailure.isEmpty()) {
             log.info(
                     "This agent lists {} at {}:{}",
                     instance.service(),
                     instance.host(),
                     instance.port());
+        } else if (logged != instance.status()) {
+            log.warn(
+                    "{} at {}:{} gets no calls until its health check passes: {}",
+                    instance.service(),
+                    instance.host(),
+                    instance.port(),
+                    healthFailure.orElseThrow());
         }
-        wasUp = true;
+        logged = instance.status();
     }
 
     private void release(String reason) {
-        if (holding == Holding.ELSEWHERE
-                && node.held().get(instance.key()).isPresent()
-                && doubts++ < DOUBTED_PROBES) {
+        if (holding == Holding.ELSEWHERE && isHeld() && doubts++ < DOUBTED_PROBES) {
             node.held().hold(instance, Holding.UNREACHABLE);
         } else {
             node.held().release(instance.key());
@@ -147,7 +248,7 @@ final class FixedAddressService {
             // all catalogs.
             node.held().withdraw(instance.key());
         }
-        if (!Boolean.FALSE.equals(wasUp)) {
+        if (logged != InstanceStatus.UNKNOWN) {
             log.warn(
                     "{} at {}:{} {}. This agent does not list it until it can connect",
                     instance.service(),
@@ -155,7 +256,7 @@ final class FixedAddressService {
                     instance.port(),
                     reason);
         }
-        wasUp = false;
+        logged = InstanceStatus.UNKNOWN;
     }
 
     private boolean isEqual(CatalogEntry entry) {

@@ -7,24 +7,19 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
-import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
-
-import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509TrustManager;
+import java.net.URISyntaxException;
+import java.util.Optional;
 
 /**
- * Checks the health of the child program over HTTP, without keeping connections open or following
+ * Checks the health of a service over HTTP, without keeping connections open or following
  * redirects.
  */
 final class HttpHealthCheck {
     /**
-     * The timeout of a health check. It is generous, so that a busy server is not reported as down.
+     * The timeout for connecting and for each read, after which the check fails. It is generous, so
+     * that a busy server is not reported as down.
      */
-    static final int ANSWER_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
 
     /**
      * The maximum number of response bytes to read. The body is not needed, but reading it lets the
@@ -32,34 +27,47 @@ final class HttpHealthCheck {
      */
     private static final int MAX_BODY_BYTES = 64 * 1024;
 
-    private final URI uri;
+    private final String path;
 
     /**
      * Creates a health check without sending a request yet.
      *
      * @throws IllegalArgumentException if the path is invalid
      */
-    HttpHealthCheck(Address server, boolean isSecure, String path) {
-        if (!path.startsWith("/")) {
+    HttpHealthCheck(String path) {
+        if (!isPath(path)) {
             throw new IllegalArgumentException(
                     "--health is '" + path + "'. Write a path such as /healthz.");
         }
-        uri = URI.create((isSecure ? "https://" : "http://") + server + path);
+        this.path = path;
     }
 
-    /** Returns the HTTP status of the answer. */
-    int ask() throws IOException {
-        HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
-        if (http instanceof HttpsURLConnection https) {
-            https.setSSLSocketFactory(AnyCertificate.SOCKETS);
-            https.setHostnameVerifier((host, session) -> true);
+    private static boolean isPath(String text) {
+        try {
+            return text.startsWith("/") && new URI(text).getAuthority() == null;
+        } catch (URISyntaxException e) {
+            return false;
         }
-        http.setConnectTimeout(ANSWER_MILLIS);
-        http.setReadTimeout(ANSWER_MILLIS);
+    }
+
+    /** Sends one request, and returns why the server is unhealthy, or empty if it is healthy. */
+    Optional<String> failure(Address server) {
+        try {
+            int status = ask(URI.create("http://" + server + path));
+            return status / 100 == 2 ? Optional.empty() : Optional.of(path + " answers " + status);
+        } catch (IOException e) {
+            return Optional.of(path + " does not answer (" + e.getMessage() + ")");
+        }
+    }
+
+    private static int ask(URI uri) throws IOException {
+        HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+        http.setConnectTimeout(TIMEOUT_MILLIS);
+        http.setReadTimeout(TIMEOUT_MILLIS);
         http.setInstanceFollowRedirects(false);
         http.setRequestProperty("Accept", "*/*");
         http.setRequestProperty("Connection", "close");
-        http.setRequestProperty("User-Agent", "gossip-run");
+        http.setRequestProperty("User-Agent", "gossip-agent");
         try {
             int status = http.getResponseCode();
             InputStream body = status < 400 ? http.getInputStream() : http.getErrorStream();
@@ -69,40 +77,6 @@ final class HttpHealthCheck {
             return status;
         } finally {
             http.disconnect();
-        }
-    }
-
-    @Override
-    public String toString() {
-        return uri.getPath();
-    }
-
-    /**
-     * Accepts any certificate. This is safe because the server is our own child process and the
-     * request contains no secret.
-     */
-    private static final class AnyCertificate implements X509TrustManager {
-        static final SSLSocketFactory SOCKETS = sockets();
-
-        private static SSLSocketFactory sockets() {
-            try {
-                SSLContext tls = SSLContext.getInstance("TLS");
-                tls.init(null, new TrustManager[] {new AnyCertificate()}, null);
-                return tls.getSocketFactory();
-            } catch (GeneralSecurityException e) {
-                throw new IllegalStateException("Every JDK has TLS", e);
-            }
-        }
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type) {}
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type) {}
-
-        @Override
-        public X509Certificate[] getAcceptedIssuers() {
-            return new X509Certificate[0];
         }
     }
 }

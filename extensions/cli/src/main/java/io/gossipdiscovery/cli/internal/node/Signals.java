@@ -2,7 +2,6 @@ package io.gossipdiscovery.cli.internal.node;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
-import java.util.function.Consumer;
 
 /** Receives signals. Uses reflection, because the compiler warns of {@code sun.misc.Signal}. */
 final class Signals {
@@ -12,13 +11,13 @@ final class Signals {
      * Installs a handler in place of the JVM's default signal handling. Signals that this system
      * lacks are skipped.
      *
-     * @param handler receives the name of the signal, on a separate thread
+     * @param handler runs on a separate thread for each signal
      * @param names signal names such as {@code TERM}
      */
-    static void handle(Consumer<String> handler, String... names) {
+    static void handle(Runnable handler, String... names) {
         for (String name : names) {
             try {
-                handle(name, () -> handler.accept(name));
+                install(name, handler);
             } catch (ReflectiveOperationException e) {
                 if (!(e instanceof InvocationTargetException
                         && e.getCause() instanceof IllegalArgumentException)) {
@@ -29,7 +28,7 @@ final class Signals {
         }
     }
 
-    private static void handle(String name, Runnable action) throws ReflectiveOperationException {
+    private static void install(String name, Runnable action) throws ReflectiveOperationException {
         Class<?> signal = Class.forName("sun.misc.Signal");
         Class<?> handler = Class.forName("sun.misc.SignalHandler");
         // The proxy need not check which method is called, because the JVM only ever calls

@@ -1,4 +1,4 @@
-/** The commands that start a node: {@code gossip agent} and {@code gossip run}. */
+/** The command that starts a node, {@code gossip agent}. */
 @NullMarked
 package io.gossipdiscovery.cli.internal.node;
 

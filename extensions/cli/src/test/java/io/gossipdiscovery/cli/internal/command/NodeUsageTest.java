@@ -7,12 +7,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import java.io.IOException;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 
-/** Tests the mistakes with which {@code agent} and {@code run} do not start. */
+/** Tests the mistakes with which {@code agent} does not start. */
 @Timeout(60)
 class NodeUsageTest {
     private static final String ALONE = " --bind-port 0 --seed 127.0.0.1:1";
@@ -33,9 +30,14 @@ class NodeUsageTest {
                 "agent --eureka 0 --copy-from http://me:se^cret@old/eureka|--copy-from is no URL",
                 "agent --eureka 0 --copyfrom http://me:secret@old/eureka|Did you mean --copy-from",
                 "agent --service db ALONE|Write db=5432",
-                "run --service a --port 1 python --secure|Write -- before the program",
-                "run --service a --port 0 -- python|--port must be",
-                "run --service a --port 1 --health healthz ALONE -- python|such as /healthz"
+                "agent --tag a --service db=1 ALONE|--tag belongs to a service. Write --service",
+                "agent --health /healthz ALONE|--health belongs to a service",
+                "agent --service db=1 --metadata team ALONE|--metadata is 'team'. Write NAME=VALUE",
+                "agent --service db=1 --health healthz ALONE|Write a path such as /healthz",
+                "agent --service db=1 --health /100% ALONE|--health is '/100%'",
+                "agent --service db=127.0.0.1:1 --health / ALONE|Leave the host out of --service",
+                "agent --service db=1 --health / --no-probe db ALONE|--no-probe forbids the --health",
+                "agent --drain -1|--drain is negative"
             })
     void theErrorNamesTheOption(String arguments, String expected) {
         assertThat(error("", arguments.replace(" ALONE", ALONE)))
@@ -44,19 +46,15 @@ class NodeUsageTest {
     }
 
     @Test
-    void aReadOnlyKeyCannotJoin() {
-        assertThat(error("read-" + "A".repeat(43) + "=", "agent" + ALONE))
-                .contains("GOSSIP_DISCOVERY_SECURITY_KEY is a read-only key");
+    void aTagThatIsTooLongNamesItsService() {
+        assertThat(error("", "agent --service db=1 --tag " + "a".repeat(100_000) + ALONE))
+                .contains("Change --tag or --metadata of --service db=1");
     }
 
     @Test
-    void runDoesNotListAnotherProgram() throws IOException {
-        try (ServerSocket other = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            int port = other.getLocalPort();
-
-            assertThat(error("", "run --service a --port " + port + ALONE + " -- python"))
-                    .contains("Another program listens at 127.0.0.1:" + port);
-        }
+    void aReadOnlyKeyCannotJoin() {
+        assertThat(error("read-" + "A".repeat(43) + "=", "agent" + ALONE))
+                .contains("GOSSIP_DISCOVERY_SECURITY_KEY is a read-only key");
     }
 
     private static String error(String key, String arguments) {

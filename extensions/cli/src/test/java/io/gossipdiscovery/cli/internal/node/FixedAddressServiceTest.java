@@ -7,24 +7,36 @@ import static io.gossipdiscovery.internal.shared.TcpProbe.Result.REFUSED;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
+
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+import picocli.CommandLine;
+
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 class FixedAddressServiceTest {
     private static final String DB = "db=127.0.0.1:5432";
+
+    /** Makes the server close the connection without an answer. */
+    private static final int NO_ANSWER = 0;
 
     private final GossipDiscovery first = NodeAccess.start(NodeConfig.local());
     private final GossipDiscovery second =
@@ -36,6 +48,24 @@ class FixedAddressServiceTest {
         second.close();
     }
 
+    /** Returns the services of these options. The first word is the value of {@code --service}. */
+    private static List<FixedAddressService> services(GossipDiscovery node, String options) {
+        return CommandLine.populateCommand(
+                        new ServiceOptions(), ("--service " + options).split(" "))
+                .services()
+                .stream()
+                .map(it -> new FixedAddressService(node, it))
+                .toList();
+    }
+
+    private static FixedAddressService service(GossipDiscovery node, String options) {
+        return services(node, options).get(0);
+    }
+
+    private void awaitStatus(InstanceStatus status) {
+        await(() -> listed(second).stream().anyMatch(it -> it.instance().status() == status));
+    }
+
     private static List<CatalogEntry> listed(GossipDiscovery node) {
         return node.catalog().all("db");
     }
@@ -44,7 +74,7 @@ class FixedAddressServiceTest {
     void itIsListedWhileItsPortAcceptsAndNoConnectionStaysOpen() throws IOException {
         FixedAddressService service;
         try (ServerSocket db = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            service = new FixedAddressService(first, "db=" + db.getLocalPort());
+            service = service(first, "db=" + db.getLocalPort());
             service.probe();
             await(() -> listed(second).size() == 1);
             try (Socket probe = db.accept()) {
@@ -57,8 +87,8 @@ class FixedAddressServiceTest {
 
     @Test
     void anAgentThatCannotConnectLeavesItToOneThatCan() {
-        FixedAddressService reaches = new FixedAddressService(first, DB);
-        FixedAddressService cutOff = new FixedAddressService(second, DB);
+        FixedAddressService reaches = service(first, DB);
+        FixedAddressService cutOff = service(second, DB);
         reaches.update(ACCEPTED);
         await(() -> listed(second).size() == 1);
         cutOff.update(ACCEPTED);
@@ -80,14 +110,14 @@ class FixedAddressServiceTest {
 
     @Test
     void aDeadServiceDoesNotStayAsAnOrphan() {
-        FixedAddressService earlier = new FixedAddressService(first, DB);
+        FixedAddressService earlier = service(first, DB);
         earlier.forbidProbes(); // otherwise, the node would find out by itself
         earlier.update(ACCEPTED);
         await(() -> listed(second).size() == 1);
         NodeOptions.leave(first);
         await(() -> listed(second).stream().anyMatch(CatalogEntry::isOrphan));
 
-        FixedAddressService service = new FixedAddressService(second, DB);
+        FixedAddressService service = service(second, DB);
         service.update(REFUSED);
         await(() -> listed(second).isEmpty());
 
@@ -96,11 +126,76 @@ class FixedAddressServiceTest {
     }
 
     @Test
+    void tagsAndMetadataBelongToThePrecedingService() {
+        String options =
+                "a=1 --tag x=Y --metadata k=v=w --tag z --service b=2 --service c=3 --tag z";
+
+        assertThat(services(first, options))
+                .map(it -> Map.copyOf(it.instance().metadata()))
+                .containsExactly(
+                        Map.of("tag.0", "x=Y", "tag.1", "z", "k", "v=w"),
+                        Map.of(),
+                        Map.of("tag.0", "z"));
+    }
+
+    @Test
+    void theStatusFollowsTheHealthCheck() throws IOException {
+        AtomicInteger answer = new AtomicInteger();
+        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext(
+                "/healthz",
+                exchange -> {
+                    try (exchange) {
+                        if (answer.get() != NO_ANSWER) {
+                            exchange.sendResponseHeaders(answer.get(), -1);
+                        }
+                    }
+                });
+        server.start();
+        FixedAddressService service =
+                service(first, "db=" + server.getAddress().getPort() + " --health /healthz");
+        try {
+            for (int failure : List.of(503, 302, NO_ANSWER)) {
+                answer.set(204);
+                service.probe();
+                awaitStatus(InstanceStatus.UP);
+
+                answer.set(failure);
+                service.probe();
+                awaitStatus(InstanceStatus.DOWN);
+                assertThat(second.route("db").instances()).isEmpty();
+            }
+        } finally {
+            server.stop(0);
+        }
+
+        assertThat(service.drain()).as("draining would make it a last resort").isFalse();
+        assertThat(service.withdraw()).isTrue();
+        await(() -> listed(second).isEmpty());
+    }
+
+    @Test
+    void aLateCheckUndoesNeitherTheDrainNorTheWithdrawal() {
+        FixedAddressService service = service(first, "db=5432");
+        service.update(ACCEPTED);
+
+        assertThat(service.drain()).isTrue();
+        service.update(ACCEPTED);
+        assertThat(first.held().all())
+                .map(Instance::status)
+                .containsExactly(InstanceStatus.DRAINING);
+
+        service.withdraw();
+        service.update(ACCEPTED);
+        assertThat(first.held().all()).isEmpty();
+    }
+
+    @Test
     void twoFormsOfOneAddressDoNotReplaceEachOther() {
-        new FixedAddressService(first, "db=5432").update(ACCEPTED);
+        service(first, "db=5432").update(ACCEPTED);
         await(() -> listed(second).size() == 1);
 
-        new FixedAddressService(second, DB).update(ACCEPTED);
+        service(second, DB).update(ACCEPTED);
 
         assertThat(second.held().all()).isEmpty();
     }

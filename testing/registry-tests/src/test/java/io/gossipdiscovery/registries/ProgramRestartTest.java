@@ -34,10 +34,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/**
- * Restarts Python servers under {@code gossip run}, one after the other, while Spring calls them.
- */
-class GossipRunTest {
+/** Restarts Python servers and their agents, one after the other, while Spring calls them. */
+class ProgramRestartTest {
     private static final Path JAR = Path.of("../../extensions/cli/target/gossip.jar");
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
@@ -71,6 +69,8 @@ class GossipRunTest {
 
     @TempDir private Path folder;
 
+    private record Program(Process server, Process agent) {}
+
     @EnableAutoConfiguration
     static class Caller {
         @Bean
@@ -83,10 +83,7 @@ class GossipRunTest {
     @AfterEach
     void stop() {
         load.shutdownNow();
-        for (Process process : processes) {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
-        }
+        processes.forEach(Process::destroyForcibly);
     }
 
     @Test
@@ -100,7 +97,7 @@ class GossipRunTest {
             GossipNode node = caller.getBean(GossipNode.class);
             String seed = node.discovery().self().address().toString();
             int[] ports = {freePort(), freePort()};
-            Process[] old = {run(seed, ports[0], "old-0"), run(seed, ports[1], "old-1")};
+            Program[] old = {run(seed, ports[0], "old-0"), run(seed, ports[1], "old-1")};
             await().atMost(LIMIT)
                     .until(() -> node.discovery().route("orders").instances().size() == 2);
             RestClient orders =
@@ -113,9 +110,8 @@ class GossipRunTest {
             awaitCalls("old-1");
 
             for (int i = 0; i < old.length; i++) {
-                old[i].destroy();
-                assertThat(old[i].waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
-                assertThat(old[i].exitValue()).isEqualTo(128 + 15);
+                assertThat(terminate(old[i].agent())).isZero();
+                terminate(old[i].server());
                 run(seed, ports[i], "new-" + i);
                 awaitCalls("new-" + i);
             }
@@ -141,21 +137,24 @@ class GossipRunTest {
                 .run();
     }
 
-    private Process run(String seed, int port, String name) throws IOException {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-jar", JAR.toString(), "run"));
-        command.addAll(
-                List.of(
-                        "--seed",
-                        seed,
-                        "--bind-port",
-                        "0",
-                        "--service",
-                        "orders",
-                        "--port",
-                        "" + port));
-        command.addAll(List.of("--", "python3", "-c", SERVER, "" + port, name));
+    private Program run(String seed, int port, String name) throws IOException {
+        List<String> agent = new ArrayList<>();
+        agent.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        agent.addAll(List.of("-XX:TieredStopAtLevel=1", "-jar", JAR.toString(), "agent"));
+        agent.addAll(List.of("--seed", seed, "--bind-port", "0"));
+        agent.addAll(List.of("--service", "orders=" + port, "--health", "/"));
+        return new Program(
+                start(List.of("python3", "-c", SERVER, "" + port, name), name),
+                start(agent, name + "-agent"));
+    }
+
+    private static int terminate(Process process) throws InterruptedException {
+        process.destroy();
+        assertThat(process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        return process.exitValue();
+    }
+
+    private Process start(List<String> command, String name) throws IOException {
         Process process =
                 new ProcessBuilder(command)
                         .redirectErrorStream(true)
