@@ -121,8 +121,10 @@ public final class ClusterRegistrations {
      * Returns the clients whose leases must not expire, which Eureka calls self-preservation. If
      * many clients are overdue at all bridges, the network is the likely cause. That does not apply
      * to a client whose address now belongs to one that sends heartbeats.
+     *
+     * @param renewedMembers the number of clients that send heartbeats but are listed as members
      */
-    Set<Instance.Key> preserved() {
+    Set<Instance.Key> preserved(long renewedMembers) {
         Collection<CatalogEntry> all = index().values();
         Set<String> renewed =
                 all.stream()
@@ -134,7 +136,9 @@ public final class ClusterRegistrations {
                         .filter(it -> !renewed.contains(addressOf(it)))
                         .map(it -> it.instance().key())
                         .collect(Collectors.toSet());
-        return 100 * overdue.size() >= OVERDUE_PERCENT * all.size() ? overdue : Set.of();
+        return 100 * overdue.size() >= OVERDUE_PERCENT * (all.size() + renewedMembers)
+                ? overdue
+                : Set.of();
     }
 
     private static boolean isOverdue(CatalogEntry client) {

@@ -70,8 +70,9 @@ final class Lease {
         return instance.key();
     }
 
-    boolean becomesOverdue(long nowMillis) {
-        return (state == State.REGISTERED || state == State.RENEWED) && nowMillis > overdueMillis;
+    /** Returns whether the duration has passed without a request. */
+    boolean isLate(long nowMillis) {
+        return nowMillis > overdueMillis;
     }
 
     /** Keeps the lease from expiring for this number of durations and a further third of one. */

@@ -4,6 +4,7 @@ import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Instance;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -26,14 +27,19 @@ final class MemberClients {
      * the same host and port, or the same {@link #GOSSIP_ID}.
      */
     Optional<Instance> memberInstanceOf(Instance client) {
+        List<CatalogEntry> all = node.catalog().all(client.service());
         // The catalog lists the members' own instances before the held ones.
-        return node.catalog().all(client.service()).stream()
+        if (all.isEmpty() || all.get(0).isHeld()) {
+            return Optional.empty();
+        }
+        String ip = EurekaRegistration.unpack(client).get(EurekaField.IP);
+        return all.stream()
                 .takeWhile(it -> !it.isHeld())
                 .map(CatalogEntry::instance)
                 .filter(
                         own ->
                                 own.id().equals(client.id())
-                                        || shareAddress(client, own)
+                                        || shareAddress(client, ip, own)
                                         || shareGossipId(client, own))
                 .findFirst();
     }
@@ -52,11 +58,9 @@ final class MemberClients {
         return !id.isEmpty() && id.equals(other.metadata().get(GOSSIP_ID));
     }
 
-    private static boolean shareAddress(Instance client, Instance own) {
+    private static boolean shareAddress(Instance client, String ip, Instance own) {
         return own.port() != 0
                 && own.port() == client.port()
-                && (own.host().equalsIgnoreCase(client.host())
-                        || own.host()
-                                .equals(EurekaRegistration.unpack(client).get(EurekaField.IP)));
+                && (own.host().equalsIgnoreCase(client.host()) || own.host().equals(ip));
     }
 }

@@ -49,8 +49,8 @@ public final class Registry {
     private static final long MIN_SECONDS = 1;
 
     /**
-     * How long the lease of a member stays hidden after the member has left, in milliseconds. Its
-     * Eureka client may still send requests while the application stops.
+     * For this many milliseconds after a member has left, requests of its Eureka client do not list
+     * it again. The client may still send them while the application stops.
      */
     private static final long STOP_MILLIS = 30_000;
 
@@ -266,7 +266,14 @@ public final class Registry {
     /** Advances the lease clock and expires leases. Call it at least once per second. */
     public void tick(long nowNanos) {
         clock.tick(nowNanos, node.isIsolated());
-        preserved = cluster.preserved();
+        preserved =
+                cluster.preserved(
+                        leases.values().stream()
+                                .filter(
+                                        it ->
+                                                it.state == State.HIDDEN
+                                                        && !it.isLate(clock.millis()))
+                                .count());
         if (cluster.hasLostBridge()) {
             // That bridge may just have had a heartbeat from any of these clients.
             leases.values().forEach(it -> it.extend(2, clock.millis()));
@@ -298,7 +305,8 @@ public final class Registry {
 
     private void advance(Lease lease) {
         long now = clock.millis();
-        if (lease.becomesOverdue(now)) {
+        if ((lease.state == State.REGISTERED || lease.state == State.RENEWED)
+                && lease.isLate(now)) {
             ifPossible(() -> enter(lease, State.OVERDUE));
         } else if (lease.state == State.OVERDUE
                 && (preserved.contains(lease.key()) || cluster.isRenewedElsewhere(lease.key()))) {
@@ -321,8 +329,9 @@ public final class Registry {
         Lease old = leases.get(instance.key());
         Lease lease = new Lease(instance, state, minSeconds, now);
         lease.credential = credentialOf(instance.key());
+        boolean isNew = old == null && cluster.client(instance.key()).isEmpty();
         if (members.memberInstanceOf(instance).isPresent()
-                || old == null && members.wasMember(instance)) {
+                || isNew && members.wasMember(instance)) {
             lease.memberMillis = now;
             enter(lease, State.HIDDEN);
         } else if (old != null && isStoppingMember(old, instance)) {
@@ -374,7 +383,9 @@ public final class Registry {
 
     /** Returns false if another bridge has changed or cancelled the registration. */
     private boolean isCurrent(Lease lease) {
-        return lease.state == State.HIDDEN || node.held().get(lease.key()).isPresent();
+        return lease.state == State.HIDDEN
+                ? cluster.heldByOthers(lease.key()) == null
+                : node.held().get(lease.key()).isPresent();
     }
 
     /**

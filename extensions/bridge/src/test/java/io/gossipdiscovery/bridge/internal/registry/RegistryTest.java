@@ -376,6 +376,62 @@ class RegistryTest {
     }
 
     @Test
+    void aFormerMemberThatRunsOnCanChangeItsBridge() {
+        EurekaRegistration both = withGossipId("7");
+        Side b = new Side();
+        Instance own =
+                Instance.of("orders", "own", "10.9.9.9", 80).withMetadata(Map.of("gossip-id", "7"));
+        a.node.register(own);
+        awaitIds(b.node, "orders", "own");
+        a.registry.register(both, "");
+        a.node.deregister(own);
+        await().until(() -> !NodeAccess.inspect(b.node).endedInstances().isEmpty());
+        a.pass(31);
+        a.registry.renew(KEY, 100, "");
+        b.awaitListed(both);
+
+        b.registry.renew(KEY, 100, "");
+
+        assertThat(b.held()).containsExactly("one");
+    }
+
+    @Test
+    void aRegistrationAtAnotherBridgeEndsTheLeaseOfAFormerMember() {
+        Side b = new Side();
+        Instance own = Instance.of("orders", "own", "10.0.0.7", 8080);
+        a.node.register(own);
+        awaitIds(b.node, "orders", "own");
+        a.registry.register(withGossipId("7"), "");
+        a.node.deregister(own);
+        awaitIds(b.node, "orders");
+
+        b.registry.register(ONE, "");
+        a.awaitListed(ONE);
+        a.registry.catalogChanged();
+
+        assertThat(a.registry.isMember(KEY)).isFalse();
+        assertThat(a.registry.find(KEY)).isEqualTo(ONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3600, false", "90, true"})
+    void membersThatSendHeartbeatsCountAgainstSelfPreservation(String lease, boolean isKept) {
+        for (int i = 0; i < 6; i++) {
+            Instance member = Instance.of("stock", "stock-" + i, "stock.example", 1 + i);
+            a.node.register(member);
+            a.registry.register(
+                    EurekaRegistration.unpack(member).with(EurekaField.LEASE_SECONDS, lease), "");
+        }
+        a.registry.register(ONE, "");
+        a.pass(91);
+        a.awaitOverdue(1);
+
+        a.pass(30);
+
+        assertThat(a.held().contains("one")).isEqualTo(isKept);
+    }
+
+    @Test
     void aProcessWithoutTheLibraryFollowsAMemberAtOnce() {
         Instance own = Instance.of("orders", "own", "10.0.0.7", 8080);
         a.node.register(own);
