@@ -39,7 +39,6 @@ final class GossipBridge implements SmartLifecycle, AutoCloseable {
     @Override
     public synchronized void start() {
         try {
-            properties.check();
             TextSettings settings = properties.settings();
             if (bridge == null && settings.hasPort()) {
                 bridge = Bridge.start(node.discovery(), settings.toConfig());

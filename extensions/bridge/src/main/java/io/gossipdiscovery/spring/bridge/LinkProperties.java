@@ -12,18 +12,15 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
 import org.springframework.core.env.Environment;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /**
  * Reads the current values of the {@code gossip.discovery.sites} properties from the environment.
@@ -33,8 +30,6 @@ final class LinkProperties {
     private static final ConfigurationPropertyName ROOT =
             ConfigurationPropertyName.of("gossip.discovery.sites");
     private static final ConfigurationPropertyName LINKS = ROOT.append("links");
-    private static final List<String> NAMES =
-            Stream.concat(SiteSettings.SITE_NAMES.stream(), Stream.of("enabled")).toList();
     private static final List<String> LISTS = List.of("url", "export", "import", "failover");
 
     private final Environment environment;
@@ -48,18 +43,14 @@ final class LinkProperties {
         return PREFIX + (SiteSettings.LINK_NAMES.contains(setting) ? "links[*]." : "") + setting;
     }
 
-    /**
-     * Returns whether links are enabled and at least one link setting is present, even a misspelled
-     * one.
-     */
+    /** Returns whether links are enabled and at least one link setting is present. */
     boolean isSet() {
         return Binder.get(environment).bind(PREFIX + "enabled", Boolean.class).orElseGet(() -> true)
-                && (unknown().isPresent() || SiteSettings.isSet(site(), links()));
+                && SiteSettings.isSet(site(), links());
     }
 
     /** Returns the settings, or throws a {@link BridgeSettingException}. */
     SiteSettings settings() {
-        check();
         return SiteSettings.parse(site(), links());
     }
 
@@ -102,45 +93,10 @@ final class LinkProperties {
         return links;
     }
 
-    /**
-     * Throws if an unknown property is set under {@code gossip.discovery.sites}. As in Spring Boot,
-     * environment variables are ignored.
-     */
-    private void check() {
-        Optional<ConfigurationPropertyName> unknown = unknown();
-        if (unknown.isPresent()) {
-            throw new BridgeSettingException(
-                    "%s is no setting. Those of %s are: %s, and for each of its links: %s."
-                            .formatted(
-                                    unknown.get(),
-                                    ROOT,
-                                    String.join(", ", NAMES),
-                                    String.join(", ", SiteSettings.LINK_NAMES)));
-        }
-    }
-
-    private Optional<ConfigurationPropertyName> unknown() {
-        return StreamSupport.stream(
-                        ConfigurationPropertySources.get(environment).spliterator(), false)
-                .filter(new UnboundElementsSourceFilter()::apply)
-                .flatMap(LinkProperties::names)
-                .filter(name -> !isKnown(name))
-                .findFirst();
-    }
-
     private static Stream<ConfigurationPropertyName> names(ConfigurationPropertySource source) {
         return source instanceof IterableConfigurationPropertySource all
                 ? all.stream().filter(ROOT::isAncestorOf)
                 : Stream.empty();
-    }
-
-    private static boolean isKnown(ConfigurationPropertyName name) {
-        if (!isInLink(name)) {
-            return NAMES.stream().map(ROOT::append).anyMatch(name::equals);
-        }
-        return SiteSettings.LINK_NAMES.stream().anyMatch(it -> inLink(name, it).equals(name))
-                || name.isLastElementIndexed()
-                        && LISTS.stream().anyMatch(it -> inLink(name, it).isParentOf(name));
     }
 
     private static boolean isInLink(ConfigurationPropertyName name) {

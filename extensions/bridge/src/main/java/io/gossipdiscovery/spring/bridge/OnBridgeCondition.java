@@ -5,16 +5,13 @@ import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/**
- * Matches if a bridge port is configured. It also matches if a bridge property is misspelled, so
- * that the mistake is reported at startup.
- */
+/** Matches if a bridge port is configured. */
 final class OnBridgeCondition extends SpringBootCondition {
     @Override
     public ConditionOutcome getMatchOutcome(
             ConditionContext context, AnnotatedTypeMetadata metadata) {
         BridgeProperties properties = new BridgeProperties(context.getEnvironment());
-        return properties.settings().hasPort() || properties.unknown().isPresent()
+        return properties.settings().hasPort()
                 ? ConditionOutcome.match("gossip.discovery.bridge is set")
                 : ConditionOutcome.noMatch("gossip.discovery.bridge has no port");
     }

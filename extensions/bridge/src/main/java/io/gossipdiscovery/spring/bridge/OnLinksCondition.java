@@ -5,10 +5,7 @@ import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/**
- * Matches if a link to another site is configured. It also matches if a site property is
- * misspelled, so that the mistake is reported at startup.
- */
+/** Matches if a link to another site is configured. */
 final class OnLinksCondition extends SpringBootCondition {
     @Override
     public ConditionOutcome getMatchOutcome(

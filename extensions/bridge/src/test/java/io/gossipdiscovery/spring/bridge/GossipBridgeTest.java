@@ -151,12 +151,10 @@ class GossipBridgeTest {
             delimiter = '|',
             value = {
                 "eureka=0.0.0.0:0|Set gossip.discovery.bridge.token-file",
-                "eurekka=0|gossip.discovery.bridge.eurekka is no setting"
+                "tokens-file=a|gossip.discovery.bridge.tokens-file"
             })
     void aWrongSettingIsNamed(String setting, String message, CapturedOutput output) {
-        assertThatThrownBy(() -> start(BRIDGE + setting).close())
-                .rootCause()
-                .hasMessageContaining(message);
+        assertThatThrownBy(() -> start(BRIDGE + setting).close()).hasStackTraceContaining(message);
 
         assertThat(output).containsSubsequence("APPLICATION FAILED TO START", message);
     }

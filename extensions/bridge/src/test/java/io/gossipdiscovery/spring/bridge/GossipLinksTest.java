@@ -180,8 +180,6 @@ class GossipLinksTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "links[0].exports=a|gossip.discovery.sites.links[0].exports is no setting",
-                "adress=a|gossip.discovery.sites.adress is no setting",
                 "links[0].export=a|but gossip.discovery.sites.listen is not set",
                 "address=eu|gossip.discovery.sites.address is wrong. Write one such as https://{service}.",
                 "listen=0|Cannot read gossip.discovery.sites.links[*].key-file of the link to us"
