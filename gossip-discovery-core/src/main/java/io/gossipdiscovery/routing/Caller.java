@@ -323,7 +323,7 @@ public final class Caller<T> {
     }
 
     private List<Member<T>> select(Offer offer, List<Member<T>> all) {
-        return offer == Offer.PREFERRED ? Failover.select(all, Member::candidate) : all;
+        return offer == Offer.PREFERRED ? PriorityLevel.preferred(all, Member::candidate) : all;
     }
 
     private static <T> List<Member<T>> withoutEjected(List<Member<T>> all) {

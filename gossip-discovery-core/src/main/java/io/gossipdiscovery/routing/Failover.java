@@ -4,9 +4,7 @@ import io.gossipdiscovery.annotation.UnstableApi;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -40,29 +38,5 @@ public record Failover(int here, Map<String, Double> shares) {
                                         + " % of calls go to "
                                         + it.getKey())
                 .collect(Collectors.joining(", ", here + " here, but ", ""));
-    }
-
-    /**
-     * Selects the instances for a client that ignores priorities and spreads calls evenly over a
-     * list. The result contains the highest-priority instances.
-     *
-     * <p>An operator can lower a site's weight to send it fewer calls, but a plain list cannot
-     * express that. Such a site is therefore left out if a site with a higher weight is available.
-     */
-    static <E> List<E> select(List<E> all, Function<E, Candidate<?>> candidate) {
-        int weight =
-                all.stream()
-                        .map(candidate)
-                        .filter(it -> it.priority() != Priority.LAST_RESORT)
-                        .mapToInt(Candidate::siteWeight)
-                        .max()
-                        .orElse(0);
-        List<List<E>> levels =
-                PriorityLevel.split(
-                        all.stream()
-                                .filter(it -> candidate.apply(it).siteWeight() >= weight)
-                                .toList(),
-                        candidate);
-        return levels.isEmpty() ? List.of() : levels.get(0);
     }
 }

@@ -17,9 +17,9 @@ import io.gossipdiscovery.annotation.UnstableApi;
 @UnstableApi
 public enum Offer {
     /**
-     * The highest-priority instances to which the caller can connect. If there are too few, standby
-     * instances, such as those in other sites, are added. This list suits a load balancer that
-     * treats all instances equally.
+     * The highest-priority instances to which the caller can connect. If no local one is left, the
+     * first standby instances take their place. This list suits a load balancer that treats all
+     * instances equally.
      */
     PREFERRED,
     /**

@@ -12,9 +12,9 @@ public enum Priority {
     /** The instance runs in this site and has no known problem. */
     HEALTHY,
     /**
-     * The instance gets calls if there are too few healthy ones, or if those fail. This applies to
-     * instances in other sites and, during a migration from a registry such as Eureka, to instances
-     * that the registry does not list yet.
+     * The instance gets calls if there is no healthy one, or if the healthy ones fail. This applies
+     * to instances in other sites and, during a migration from a registry such as Eureka, to
+     * instances that the registry does not list yet.
      */
     STANDBY,
     /**

@@ -110,6 +110,30 @@ final class PriorityLevel<T> {
         return levels;
     }
 
+    /**
+     * Selects the instances for a client that ignores priorities and spreads calls evenly over a
+     * list. The result contains the highest-priority instances.
+     *
+     * <p>An operator can lower a site's weight to send it fewer calls, but a plain list cannot
+     * express that. Such a site is therefore left out if a site with a higher weight is available.
+     */
+    static <E> List<E> preferred(List<E> all, Function<E, Candidate<?>> candidate) {
+        int weight =
+                all.stream()
+                        .map(candidate)
+                        .filter(it -> it.priority() != Priority.LAST_RESORT)
+                        .mapToInt(Candidate::siteWeight)
+                        .max()
+                        .orElse(0);
+        List<List<E>> levels =
+                split(
+                        all.stream()
+                                .filter(it -> candidate.apply(it).siteWeight() >= weight)
+                                .toList(),
+                        candidate);
+        return levels.isEmpty() ? List.of() : levels.get(0);
+    }
+
     Priority priority() {
         return members.get(0).candidate.priority();
     }

@@ -74,7 +74,7 @@ public final class Route {
             List<Candidate<CatalogEntry>> candidates,
             Map<CatalogEntry, Reason> reasons,
             List<CatalogEntry> remote) {
-        List<Candidate<CatalogEntry>> called = Failover.select(candidates, it -> it);
+        List<Candidate<CatalogEntry>> called = PriorityLevel.preferred(candidates, it -> it);
         Optional<Failover> failover =
                 called.stream()
                         .findFirst()

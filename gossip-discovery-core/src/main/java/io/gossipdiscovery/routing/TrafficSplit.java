@@ -20,10 +20,10 @@ final class TrafficSplit {
     /**
      * Returns the fraction of the calls that each priority level gets. The fractions add up to 1.
      *
-     * <p>The calls start at the first level. As far as its instances fail, they move to a healthy
-     * level. They do not move to a level with a similar failure rate, so nothing moves if all
-     * levels fail equally often. Finally, a site whose weight was lowered in order to drain it
-     * passes part of its share to another level.
+     * <p>The calls start at the first level. The worse that level's health is, the more calls move
+     * to a healthy level. They do not move to a level with a similar failure rate, so nothing moves
+     * if all levels fail equally often. Finally, a site whose weight was lowered in order to drain
+     * it passes part of its share to another level.
      */
     static double[] of(List<? extends PriorityLevel<?>> levels, long nowNanos) {
         double[] shares = new double[levels.size()];

@@ -199,7 +199,7 @@ public final class BridgeConfig {
         return values.copyFrom;
     }
 
-    /** Returns the patterns of the services whose ports the bridge does not probe. */
+    /** Returns the patterns of the services whose ports no node may check. */
     public List<String> noProbe() {
         return values.noProbe;
     }

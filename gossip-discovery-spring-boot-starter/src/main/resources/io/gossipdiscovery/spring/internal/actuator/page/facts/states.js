@@ -78,7 +78,7 @@ export function reasonText(instances, now) {
     if (first.callable) {
         const hasFailedRecently = first.state === 'FLAPPING' || first.state === 'EJECTED';
         const state = hasFailedRecently ? 'Has failed lately.' : stateReasonText(instances, now);
-        return `${state} Gets calls, because there are too few better instances.`;
+        return `${state} Gets calls, because no better instance works.`;
     }
     switch (first.reason) {
         case 'FILTERED':
