@@ -110,6 +110,18 @@ class ChangingRegistrationTest {
     }
 
     @Test
+    void aRefreshDoesNotPublishAKeyAsMetadata(CapturedOutput output) {
+        String key = "k".repeat(43) + "=";
+        ConfigurableApplicationContext shop = applications.start("shop");
+        Instance before = announced(shop);
+
+        change(shop, "gossip.discovery.metadata.security.key", key);
+
+        assertThat(announced(shop)).isEqualTo(before);
+        assertThat(output).contains("would publish an encryption key").doesNotContain(key);
+    }
+
+    @Test
     void aRefreshChangesNeitherNameNorIdNorAddress(CapturedOutput output) {
         ConfigurableApplicationContext shop = applications.start("shop");
         Instance before = announced(shop);

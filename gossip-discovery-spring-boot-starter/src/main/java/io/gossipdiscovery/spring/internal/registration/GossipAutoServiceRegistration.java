@@ -8,6 +8,7 @@ import io.gossipdiscovery.spring.internal.node.DaemonThreads;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.settings.OldRegistryOptOutCheck;
 import io.gossipdiscovery.spring.internal.settings.RegistrationProperties.InitialStatus;
+import io.gossipdiscovery.spring.internal.settings.SettingsCheck;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.spi.StatusOverride;
@@ -246,6 +247,7 @@ public final class GossipAutoServiceRegistration
             return;
         }
         try {
+            SettingsCheck.requireNoKeyInMetadata(context.getEnvironment());
             GossipDiscoveryProperties now =
                     GossipDiscoveryProperties.current(context.getEnvironment());
             RegistrationState.of(main).refreshMetadata(own.metadata(now));

@@ -16,6 +16,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
 
 import java.util.List;
 import java.util.Set;
@@ -77,7 +78,7 @@ public final class SettingsCheck implements BeanFactoryInitializer<ListableBeanF
             }
         }
         refuse(unbound.stream().filter(UnboundProperty::looksLikeSecurity).toList());
-        requireNoKeyInMetadata();
+        requireNoKeyInMetadata(context.getEnvironment());
         hasPassed = true;
     }
 
@@ -99,13 +100,13 @@ public final class SettingsCheck implements BeanFactoryInitializer<ListableBeanF
      * Fails if the cluster's key is among the metadata, where it would be published. Wrong
      * indentation in YAML can move it there.
      */
-    private void requireNoKeyInMetadata() {
+    public static void requireNoKeyInMetadata(Environment environment) {
         List<ConfigurationPropertyName> suspicious =
-                UnboundProperty.sourcesOf(context.getEnvironment())
+                UnboundProperty.sourcesOf(environment)
                         .flatMap(IterableConfigurationPropertySource::stream)
                         .filter(name -> KEY_IN_METADATA.matcher(name.toString()).matches())
                         .toList();
-        Binder binder = Binder.get(context.getEnvironment());
+        Binder binder = Binder.get(environment);
         for (ConfigurationPropertyName name : suspicious) {
             if (KEY.matcher(binder.bind(name, Bindable.of(String.class)).orElseGet(() -> ""))
                     .find()) {

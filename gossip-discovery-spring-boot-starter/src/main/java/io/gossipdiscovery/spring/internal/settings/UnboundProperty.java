@@ -38,7 +38,7 @@ record UnboundProperty(String name, String source) {
 
     private static final Pattern SECURITY_WORD =
             Pattern.compile(
-                    "(?i)secur|secret|key|token|cert|trust|crypt|verif|bundle|tls|[._-]ssl");
+                    "(?i)secur|secret|passw|key|token|cert|trust|crypt|verif|bundle|tls|[._-]ssl");
 
     /**
      * Matches the environment variables that Kubernetes generates for each service, as {@code
@@ -119,7 +119,10 @@ record UnboundProperty(String name, String source) {
     private static String asWritten(
             ConfigurationPropertySource source, ConfigurationPropertyName name) {
         ConfigurationProperty property = source.getConfigurationProperty(name);
-        return property != null && property.getOrigin() instanceof PropertySourceOrigin origin
+        // The origin of an entry in SPRING_APPLICATION_JSON is that variable, not the entry.
+        return property != null
+                        && property.getOrigin() instanceof PropertySourceOrigin origin
+                        && origin.getPropertyName().matches("(?is).*gossip.*")
                 ? origin.getPropertyName()
                 : name.toString();
     }

@@ -101,6 +101,19 @@ class SettingsCheckTest {
                 "--gossip.discovery.metadata.security.key=${KEY}");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"gossip.discovery.security.keyfil\": \"a-secret\"}",
+                "{\"gossip\": {\"discovery\": {\"security\": {\"keyfil\": \"a-secret\"}}}}"
+            })
+    void settingsInJsonAreChecked(String json, CapturedOutput output) {
+        assertRefused(withVariables(Map.of("SPRING_APPLICATION_JSON", json)));
+        assertRefused(onlyTheCheck(), "--spring.application.json=" + json);
+
+        assertThat(output).contains("gossip.discovery.security.keyfil").doesNotContain("a-secret");
+    }
+
     @Test
     void metadataThatIsNoKeyMayHaveAnyName() {
         onlyTheCheck().run("--gossip.discovery.metadata.security.key=badge").close();
