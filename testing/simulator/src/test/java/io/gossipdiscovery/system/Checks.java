@@ -323,10 +323,7 @@ final class Checks {
 
     /** Returns whether a Eureka server in the place of a bridge would list a running client. */
     private boolean eurekaLists(EurekaClient client, SimBridge bridge) {
-        if (wasHeard(
-                client,
-                bridge,
-                EurekaClient.LEASE.multipliedBy(client.hasOnlyRegistered ? 1 : 2))) {
+        if (wasHeard(client, bridge, EurekaClient.LEASE.multipliedBy(2))) {
             return true;
         }
         List<EurekaClient> running =

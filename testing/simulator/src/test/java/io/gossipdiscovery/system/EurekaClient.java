@@ -23,16 +23,13 @@ final class EurekaClient {
 
     final Program program;
 
-    /** Whether a bridge has accepted the cancellation of this client. */
+    /** Whether all Eureka servers in the place of the bridges would know of its cancellation. */
     boolean isCancelled;
 
     /**
      * When a real Eureka in the place of each bridge would have last got a heartbeat, or its copy.
      */
     final Map<SimBridge, Duration> heardAt = new HashMap<>();
-
-    /** Whether the last request was a registration, after which Eureka's lease is half as long. */
-    boolean hasOnlyRegistered;
 
     private final World world;
     private final SimSite site;
@@ -59,9 +56,7 @@ final class EurekaClient {
         findServer()
                 .ifPresent(
                         bridge -> {
-                            hasOnlyRegistered =
-                                    bridge.registry.renew(registration.key(), 1, "") == null;
-                            if (hasOnlyRegistered) {
+                            if (bridge.registry.renew(registration.key(), 1, "") == null) {
                                 bridge.registry.register(registration, "");
                             }
                             site.bridges.stream()

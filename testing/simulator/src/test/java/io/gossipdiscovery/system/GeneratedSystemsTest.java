@@ -5,6 +5,8 @@ import io.gossipdiscovery.sim.runtime.RandomSeeds;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +33,13 @@ class GeneratedSystemsTest {
                             .encodeToString(
                                     Arrays.copyOf(name.getBytes(StandardCharsets.UTF_8), 32)));
         }
+    }
+
+    /** Runs the seeds that have revealed a defect in longer searches. */
+    @ParameterizedTest
+    @ValueSource(longs = {1394})
+    void earlierViolationsStayFixed(long seed) {
+        noRuleIsBroken(seed);
     }
 
     /** {@code -Dsim.systems=3000} runs more of them. */

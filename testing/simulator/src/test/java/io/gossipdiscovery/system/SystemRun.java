@@ -220,6 +220,8 @@ final class SystemRun {
             site.startClient(ended.service());
             if (way == 0) {
                 client.stop();
+                // Eureka gives up replicating a cancellation to a peer that it cannot reach.
+                client.isCancelled &= faults.isCalm(Duration.ZERO, Scope.GOSSIP, Scope.BRIDGES);
             } else {
                 client.end(way == 1);
             }

@@ -8,15 +8,10 @@ import java.util.concurrent.TimeUnit;
 /**
  * The lease of one Eureka client at this bridge. Times are milliseconds of the {@link LeaseClock}.
  *
- * <pre>
- * registration --> REGISTERED --+
- *                               +-- no heartbeat --> OVERDUE -- no heartbeat --> expired
- * heartbeat -----> RENEWED -----+
- * </pre>
- *
- * <p>A Eureka server expires a lease one duration after a registration, or two durations after a
- * heartbeat. It then evicts the client on a timer, by default up to a minute later. A bridge waits
- * for a further third of the duration instead, which is usually the time between two heartbeats.
+ * <p>Each request starts a new lease. It becomes overdue after its duration. As in Eureka, it lasts
+ * for a second duration. Eureka then evicts the client on a timer, by default up to a minute later.
+ * A bridge waits for a further third of the duration instead, usually the time between two
+ * heartbeats.
  */
 final class Lease {
 
@@ -24,7 +19,6 @@ final class Lease {
     private static final long MAX_SECONDS = 3600;
 
     enum State {
-        REGISTERED,
         RENEWED,
         /** This bridge has not heard from the client for the duration of the lease. */
         OVERDUE,
@@ -35,7 +29,7 @@ final class Lease {
     /** The registration in its catalog form, see {@link EurekaRegistration#pack}. */
     final Instance instance;
 
-    State state;
+    State state = State.RENEWED;
 
     /**
      * The hash of the token that the client last sent, or empty if the client has not contacted
@@ -53,17 +47,15 @@ final class Lease {
     /**
      * Starts a lease.
      *
-     * @param state {@code REGISTERED} or {@code RENEWED}
      * @param minSeconds the duration if the client has asked for a shorter one
      */
-    Lease(Instance instance, State state, long minSeconds, long nowMillis) {
+    Lease(Instance instance, long minSeconds, long nowMillis) {
         this.instance = instance;
-        this.state = state;
         long seconds = EurekaRegistration.unpack(instance).number(EurekaField.LEASE_SECONDS);
         durationMillis =
                 TimeUnit.SECONDS.toMillis(Math.max(minSeconds, Math.min(MAX_SECONDS, seconds)));
         overdueMillis = nowMillis + durationMillis;
-        extend(state == State.RENEWED ? 2 : 1, nowMillis);
+        postponeExpiry(overdueMillis);
     }
 
     Instance.Key key() {
@@ -75,10 +67,9 @@ final class Lease {
         return nowMillis > overdueMillis;
     }
 
-    /** Keeps the lease from expiring for this number of durations and a further third of one. */
-    void extend(int durations, long nowMillis) {
-        expiryMillis =
-                Math.max(expiryMillis, nowMillis + durations * durationMillis + durationMillis / 3);
+    /** Gives the lease as much time as it has when it becomes overdue. */
+    void postponeExpiry(long nowMillis) {
+        expiryMillis = nowMillis + durationMillis + durationMillis / 3;
     }
 
     boolean hasExpired(long nowMillis) {

@@ -94,7 +94,7 @@ public final class Registry {
         requireRoom(next);
         EurekaRegistration earlier = Optional.ofNullable(find(next.key())).orElse(next);
         next = earlier.isNewerThan(next) ? earlier : next.registeredAfter(earlier);
-        start(next.pack(), State.REGISTERED, MIN_SECONDS).credential = Optional.of(credential);
+        start(next.pack(), MIN_SECONDS).credential = Optional.of(credential);
     }
 
     /**
@@ -113,7 +113,7 @@ public final class Registry {
         if (registration.isOutdated(dirty)) {
             return null;
         }
-        start(known, State.RENEWED, MIN_SECONDS).credential = Optional.of(credential);
+        start(known, MIN_SECONDS).credential = Optional.of(credential);
         return registration;
     }
 
@@ -124,7 +124,7 @@ public final class Registry {
      * @throws IllegalArgumentException if the registration is too large, or its host is not allowed
      */
     public void change(EurekaRegistration changed) {
-        start(checked(changed).pack(), State.RENEWED, MIN_SECONDS);
+        start(checked(changed).pack(), MIN_SECONDS);
     }
 
     /**
@@ -156,9 +156,9 @@ public final class Registry {
         boolean isNews = before == null ? ahead > 0 : ahead >= 0 && !sent.pack().equals(before);
         if (isNews) {
             requireRoom(listed);
-            start(listed.pack(), State.RENEWED, SWITCH_SECONDS);
+            start(listed.pack(), SWITCH_SECONDS);
         } else if (known != null) {
-            start(known, State.RENEWED, SWITCH_SECONDS);
+            start(known, SWITCH_SECONDS);
         }
     }
 
@@ -218,7 +218,8 @@ public final class Registry {
 
     /** Returns whether leases do not expire, because so many heartbeats are missing. */
     public boolean isPreserving() {
-        return !preserved.isEmpty();
+        return leases.values().stream()
+                .anyMatch(it -> it.state == State.OVERDUE && preserved.contains(it.key()));
     }
 
     /**
@@ -258,7 +259,7 @@ public final class Registry {
         List.copyOf(leases.values()).forEach(this::reconcile);
         for (CatalogEntry entry : cluster.clients()) {
             if (entry.isOrphan() && !leases.containsKey(entry.instance().key())) {
-                ifPossible(() -> start(entry.instance(), State.RENEWED, SWITCH_SECONDS));
+                ifPossible(() -> start(entry.instance(), SWITCH_SECONDS));
             }
         }
     }
@@ -266,19 +267,20 @@ public final class Registry {
     /** Advances the lease clock and expires leases. Call it at least once per second. */
     public void tick(long nowNanos) {
         clock.tick(nowNanos, node.isIsolated());
-        preserved =
-                cluster.preserved(
-                        leases.values().stream()
-                                .filter(
-                                        it ->
-                                                it.state == State.HIDDEN
-                                                        && !it.isLate(clock.millis()))
-                                .count());
+        List.copyOf(leases.values()).forEach(this::reconcile);
         if (cluster.hasLostBridge()) {
             // That bridge may just have had a heartbeat from any of these clients.
-            leases.values().forEach(it -> it.extend(2, clock.millis()));
+            for (Lease lease : List.copyOf(leases.values())) {
+                if (lease.state != State.HIDDEN) {
+                    ifPossible(() -> start(lease.instance, SWITCH_SECONDS));
+                }
+            }
         }
-        List.copyOf(leases.values()).forEach(this::reconcile);
+        long renewedMembers =
+                leases.values().stream()
+                        .filter(it -> it.state == State.HIDDEN && !it.isLate(clock.millis()))
+                        .count();
+        preserved = cluster.preserved(renewedMembers);
         List.copyOf(leases.values()).forEach(this::advance);
     }
 
@@ -305,13 +307,12 @@ public final class Registry {
 
     private void advance(Lease lease) {
         long now = clock.millis();
-        if ((lease.state == State.REGISTERED || lease.state == State.RENEWED)
-                && lease.isLate(now)) {
+        if (lease.state == State.RENEWED && lease.isLate(now)) {
             ifPossible(() -> enter(lease, State.OVERDUE));
         } else if (lease.state == State.OVERDUE
                 && (preserved.contains(lease.key()) || cluster.isRenewedElsewhere(lease.key()))) {
             // Nodes that cannot reach the other bridge still need this copy.
-            lease.extend(1, now);
+            lease.postponeExpiry(now);
         } else if (lease.hasExpired(now)) {
             if (lease.state == State.OVERDUE) {
                 counters.add(Count.EUREKA_EXPIRED);
@@ -324,10 +325,10 @@ public final class Registry {
     }
 
     /** Starts a lease in place of the previous one, and announces its instance. */
-    private Lease start(Instance instance, State state, long minSeconds) {
+    private Lease start(Instance instance, long minSeconds) {
         long now = clock.millis();
         Lease old = leases.get(instance.key());
-        Lease lease = new Lease(instance, state, minSeconds, now);
+        Lease lease = new Lease(instance, minSeconds, now);
         lease.credential = credentialOf(instance.key());
         boolean isNew = old == null && cluster.client(instance.key()).isEmpty();
         if (members.memberInstanceOf(instance).isPresent()
@@ -338,7 +339,7 @@ public final class Registry {
             lease.memberMillis = old.memberMillis;
             enter(lease, State.HIDDEN);
         } else {
-            enter(lease, state);
+            enter(lease, State.RENEWED);
         }
         leases.put(instance.key(), lease);
         return lease;

@@ -135,18 +135,14 @@ class RegistryTest {
         nodes.close();
     }
 
-    @ParameterizedTest
-    @CsvSource({"false, 120", "true, 210"})
-    void aLeaseExpiresWithoutHeartbeats(boolean isRenewed, int seconds) {
+    @Test
+    void aLeaseExpiresWithoutHeartbeats() {
         a.registerHealthy(6);
         a.registry.register(ONE, "");
-        if (isRenewed) {
-            a.registry.renew(KEY, 100, "");
-        }
         a.pass(91);
         a.awaitOverdue(1);
 
-        a.pass(seconds - 91);
+        a.pass(119);
         assertThat(a.held()).containsExactly("one");
         assertThat(a.registry.isPreserving()).isFalse();
 
@@ -184,7 +180,7 @@ class RegistryTest {
         a.pass(76);
         a.awaitOverdue(1);
 
-        a.pass(30);
+        a.pass(120);
 
         awaitIds(a.node, "orders");
     }
@@ -277,7 +273,11 @@ class RegistryTest {
         b.awaitOverdue(1);
 
         b.awaitCopiesOfOthers(0);
-        b.pass(211);
+        b.pass(1);
+        b.awaitOverdue(0);
+        b.pass(91);
+        b.awaitOverdue(1);
+        b.pass(119);
         assertThat(b.held()).containsExactly("one");
         b.pass(1);
         assertThat(b.held()).isEmpty();
@@ -426,7 +426,7 @@ class RegistryTest {
         a.pass(91);
         a.awaitOverdue(1);
 
-        a.pass(30);
+        a.pass(120);
 
         assertThat(a.held().contains("one")).isEqualTo(isKept);
     }
