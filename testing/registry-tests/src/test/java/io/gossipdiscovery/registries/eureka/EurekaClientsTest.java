@@ -20,6 +20,12 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.SpringApplication;
+import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.web.client.RestClient;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,14 +107,31 @@ class EurekaClientsTest {
         String request = "POST /eureka/apps/SERVICE-0";
         Http.send(agent.port(), request, Http.JSON, Company.registration(0, running));
         Http.send(agent.port(), request, Http.JSON, Company.registration(100, dead));
-        awaitKnown(modern, "service-0", running, dead);
+        int port = freePort();
+        List<String> arguments =
+                company.withStarter("caller", port, List.of("eureka.client.enabled=false"));
+        try (ConfigurableApplicationContext caller =
+                SpringApplication.run(BalancedCaller.class, arguments.toArray(String[]::new))) {
+            awaitKnown(port, "service-0", running, dead);
+            RestClient client = caller.getBean("balanced", RestClient.Builder.class).build();
 
-        for (int call = 0; call < 20; call++) {
-            assertThat(Http.get(modern, "/call/service-0")).isEqualTo("hello");
+            for (int call = 0; call < 20; call++) {
+                assertThat(client.get().uri("http://service-0/").retrieve().body(String.class))
+                        .isEqualTo("hello");
+            }
         }
         for (int number : List.of(0, 100)) {
             String id = "pod-" + number + "-7d9f8b6c5d:service-0:8080";
             Http.send(agent.port(), "DELETE /eureka/apps/SERVICE-0/" + id, Http.JSON, "");
+        }
+    }
+
+    @Import(OldApplication.class)
+    static class BalancedCaller {
+        @Bean
+        @LoadBalanced
+        RestClient.Builder balanced() {
+            return RestClient.builder();
         }
     }
 

@@ -84,7 +84,7 @@ class OtherSitesTest {
     private void assertFailsOverAndComesBack(Callable<Collection<String>> hosts) {
         GossipDiscovery near = shop.start(shop.serve(FIRST));
         Shop.assertSees(hosts, "at the start", FIRST);
-        near.close();
+        shop.kill(near, FIRST);
         Shop.assertSees(hosts, "after the kill", SECOND);
         shop.start(shop.serve(FIRST));
         Shop.assertSees(hosts, "after the restart", FIRST);

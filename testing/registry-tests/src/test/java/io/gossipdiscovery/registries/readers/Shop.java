@@ -24,6 +24,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,8 +57,7 @@ final class Shop implements AutoCloseable {
                             .withPort(Api.DNS, "0")
                             .withPort(Api.PROMETHEUS, "0"));
     private final List<GossipDiscovery> nodes = new ArrayList<>(List.of(node));
-    private final List<HttpServer> servers = new ArrayList<>();
-    private final Set<String> hosts = new HashSet<>();
+    private final Map<String, HttpServer> servers = new HashMap<>();
 
     /** The port of all instances. */
     final int port = Program.freePort();
@@ -91,7 +91,7 @@ final class Shop implements AutoCloseable {
 
     /** Starts a web server if there is none, and returns its instance. */
     Instance serve(String host) {
-        if (hosts.add(host)) {
+        if (!servers.containsKey(host)) {
             try {
                 HttpServer server = HttpServer.create(new InetSocketAddress(host, port), 0);
                 server.createContext(
@@ -102,7 +102,7 @@ final class Shop implements AutoCloseable {
                             call.close();
                         });
                 server.start();
-                servers.add(server);
+                servers.put(host, server);
             } catch (IOException e) {
                 abort("needs the address " + host + ": " + e.getMessage());
             }
@@ -115,6 +115,12 @@ final class Shop implements AutoCloseable {
                                 "traefik.enable=true",
                                 "tag.1",
                                 "traefik.http.routers.orders.rule=PathPrefix(`/`)"));
+    }
+
+    /** Ends a node and the web server of its host without a word to the other nodes. */
+    void kill(GossipDiscovery member, String host) {
+        servers.remove(host).stop(0);
+        member.close();
     }
 
     /** Starts a node with these instances. */
@@ -137,7 +143,7 @@ final class Shop implements AutoCloseable {
             node.held().hold(serve("127.0.1." + i).withId("i" + i), Holding.ELSEWHERE);
         }
         await().atMost(LIMIT).until(() -> node.route("orders").instances().size() == 200);
-        return Set.copyOf(hosts);
+        return Set.copyOf(servers.keySet());
     }
 
     /** Kills, stops and restarts an instance beside {@link #FIRST}, which must be running. */
@@ -200,6 +206,6 @@ final class Shop implements AutoCloseable {
     public void close() {
         bridge.close();
         nodes.forEach(GossipDiscovery::close);
-        servers.forEach(server -> server.stop(0));
+        servers.values().forEach(server -> server.stop(0));
     }
 }
