@@ -45,6 +45,9 @@ class SitesGuideIT extends GuideWalkthrough {
         shop.awaitAnswersFrom(WEST);
         caller.check(page.block("gossip sites west"));
 
+        Server returned = on("10.1.0.11").startApplication("orders", Set.of(STARTER), east);
+        shop.awaitAnswersFrom(EAST);
+
         restartWithWeight(firstLink, on("10.2.0.1"));
         restartWithWeight(secondLink, on("10.2.0.2"));
         on("10.2.0.1").run(page.block("echo 0"));
@@ -52,10 +55,10 @@ class SitesGuideIT extends GuideWalkthrough {
                 () ->
                         assertThat(caller.run(page.block("gossip sites --")))
                                 .contains("west is drained"));
-
-        on("10.1.0.11").startApplication("orders", Set.of(STARTER), east);
-        shop.awaitAnswersFrom(EAST);
         shop.assertNoCallFailed();
+
+        returned.stop();
+        shop.awaitAnswersFrom(WEST); // as a last resort
     }
 
     private void restartWithWeight(Server link, Machine machine) {

@@ -311,7 +311,8 @@ public final class Registry {
             ifPossible(() -> enter(lease, State.OVERDUE));
         } else if (lease.state == State.OVERDUE
                 && (preserved.contains(lease.key()) || cluster.isRenewedElsewhere(lease.key()))) {
-            // Nodes that cannot reach the other bridge still need this copy.
+            // If the client has moved to another bridge, nodes that cannot reach that one still
+            // need this copy.
             lease.postponeExpiry(now);
         } else if (lease.hasExpired(now)) {
             if (lease.state == State.OVERDUE) {
