@@ -63,6 +63,7 @@ jobs:
           persist-credentials: false
       - uses: actions/cache@v4
         with:
+          # Maven uses the home directory of the container's user, whereas the runner sets ~ to another one.
           path: /root/.m2/repository
           key: maven-${{ matrix.suite }}-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-${{ matrix.suite }}-
