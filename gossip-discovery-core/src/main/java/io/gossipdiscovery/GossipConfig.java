@@ -1,10 +1,10 @@
 package io.gossipdiscovery;
 
 import io.gossipdiscovery.config.DisseminationMode;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.config.ProbeConfig;
-import io.gossipdiscovery.internal.shared.config.SecurityMode;
-import io.gossipdiscovery.internal.shared.config.SuspicionConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.ProbeConfig;
+import io.gossipdiscovery.internal.config.SecurityMode;
+import io.gossipdiscovery.internal.config.SuspicionConfig;
 
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.shared.client.NodeClient;
+import io.gossipdiscovery.internal.client.NodeClient;
 
 import java.io.IOException;
 

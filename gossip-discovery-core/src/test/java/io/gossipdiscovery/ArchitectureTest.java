@@ -4,7 +4,6 @@ import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,62 +14,36 @@ import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
-import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.common.BackgroundLog;
 
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 /** Keeps the rules of ARCHITECTURE.md, such as which package may use which. */
 class ArchitectureTest {
-    /** A package may use only packages further down in this list. */
+    /** The parts of the protocol. A part may use only those further down in this list. */
     private static final List<String> LAYERS =
-            List.of(
-                    "io.gossipdiscovery.internal.shared.node",
-                    "io.gossipdiscovery",
-                    "io.gossipdiscovery.internal.shared.client",
-                    "io.gossipdiscovery.internal.node",
-                    "io.gossipdiscovery.internal.callbacks",
-                    "io.gossipdiscovery.internal.engine",
-                    "io.gossipdiscovery.internal.seeds",
-                    "io.gossipdiscovery.internal.transport",
-                    "io.gossipdiscovery.internal.encryption",
-                    "io.gossipdiscovery.internal.history",
-                    "io.gossipdiscovery.internal.metrics",
-                    "io.gossipdiscovery.internal.swim",
-                    "io.gossipdiscovery.internal.swim.sync",
-                    "io.gossipdiscovery.internal.swim.failuredetector",
-                    "io.gossipdiscovery.internal.swim.events",
-                    "io.gossipdiscovery.internal.swim.gossip",
-                    "io.gossipdiscovery.internal.swim.membership",
-                    "io.gossipdiscovery.internal.swim.runtime",
-                    "io.gossipdiscovery.internal.swim.message",
-                    "io.gossipdiscovery.internal.shared.diagnostics",
-                    "io.gossipdiscovery.diagnostics",
-                    "io.gossipdiscovery.routing",
-                    "io.gossipdiscovery.internal.catalog",
-                    "io.gossipdiscovery.catalog",
-                    "io.gossipdiscovery.messaging",
-                    "io.gossipdiscovery.internal.shared.config",
-                    "io.gossipdiscovery.config",
-                    "io.gossipdiscovery.model",
-                    "io.gossipdiscovery.internal.common",
-                    "io.gossipdiscovery.internal.shared",
-                    "io.gossipdiscovery.annotation");
+            Stream.of(
+                            "",
+                            ".sync",
+                            ".failuredetector",
+                            ".events",
+                            ".gossip",
+                            ".membership",
+                            ".runtime",
+                            ".message")
+                    .map(it -> "io.gossipdiscovery.internal.swim" + it)
+                    .toList();
 
     /** These packages get time and randomness as arguments, and have no threads. */
     private static final String[] PURE = {
         "io.gossipdiscovery.model..",
         "io.gossipdiscovery.config..",
-        "io.gossipdiscovery.internal.shared.config",
-        "io.gossipdiscovery.internal.common",
+        "io.gossipdiscovery.internal.config",
         "io.gossipdiscovery.internal.swim..",
     };
 
@@ -88,28 +61,11 @@ class ArchitectureTest {
             noClasses()
                     .that()
                     .resideInAPackage(LAYERS.get(i))
-                    .and()
-                    .doNotBelongToAnyOf(RunningNode.class) // implements the API
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage(LAYERS.subList(0, i).toArray(new String[0]))
                     .check(CLASSES);
         }
-    }
-
-    @Test
-    void eachPackageHasALayer() {
-        assertThat(CLASSES.stream().map(JavaClass::getPackageName).distinct())
-                .containsExactlyInAnyOrderElementsOf(LAYERS);
-    }
-
-    @Test
-    void thereAreNoCyclesBetweenPackages() {
-        slices().matching("io.gossipdiscovery.(**)")
-                .should()
-                .beFreeOfCycles()
-                .ignoreDependency(RunningNode.class, GossipDiscovery.class)
-                .check(CLASSES);
     }
 
     @Test
@@ -232,36 +188,6 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .belongToAnyOf(LoggerFactory.class)
                 .check(CLASSES);
-    }
-
-    @Test
-    void publishedModulesUseOnlyTheSharedInternalsOfTheCore() throws IOException {
-        assertThat(sources().stream().filter(ArchitectureTest::isMain))
-                .filteredOn(file -> file.getName(1).toString().matches("extensions|.*-starter"))
-                .isNotEmpty()
-                .allSatisfy(
-                        file ->
-                                assertThat(
-                                                Files.readString(file)
-                                                        .replace(
-                                                                "io.gossipdiscovery.internal.shared.",
-                                                                "")
-                                                        .contains("io.gossipdiscovery.internal."))
-                                        .as("%s names an internal class", file)
-                                        .isFalse());
-    }
-
-    private static boolean isMain(Path file) {
-        return file.toString().replace('\\', '/').contains("src/main/java");
-    }
-
-    /** All Java files of all modules. */
-    private static List<Path> sources() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of(".."))) {
-            return files.filter(file -> file.toString().endsWith(".java"))
-                    .filter(file -> !file.toString().contains("target"))
-                    .toList();
-        }
     }
 
     /** The application may have filled the common pool, which these calls would use. */

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static java.util.Map.entry;
 
 import io.gossipdiscovery.config.DisseminationMode;
-import io.gossipdiscovery.internal.shared.config.BindConfig;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.config.BindConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
 
 import org.junit.jupiter.api.Test;
 

@@ -2,8 +2,8 @@ package io.gossipdiscovery.model;
 
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.internal.common.Limits;
-import io.gossipdiscovery.internal.shared.TextSanitizer;
-import io.gossipdiscovery.internal.shared.UrlParts;
+import io.gossipdiscovery.internal.common.TextSanitizer;
+import io.gossipdiscovery.internal.common.UrlParts;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package io.gossipdiscovery.model;
 
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.internal.common.Limits;
-import io.gossipdiscovery.internal.shared.TextSanitizer;
+import io.gossipdiscovery.internal.common.TextSanitizer;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -7,7 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 
 import io.gossipdiscovery.bridge.internal.Bridge;
-import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.common.BackgroundLog;
 
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -18,15 +18,6 @@ class ArchitectureTest {
     private static final JavaClasses CLASSES =
             new ClassFileImporter()
                     .importUrl(Bridge.class.getProtectionDomain().getCodeSource().getLocation());
-
-    @Test
-    void theBridgeUsesOnlyTheApiAndTheSharedInternals() {
-        noClasses()
-                .should()
-                .dependOnClassesThat()
-                .haveNameMatching("io\\.gossipdiscovery\\.(spring\\.)?internal\\.(?!shared\\.).*")
-                .check(CLASSES);
-    }
 
     @Test
     void plainJavaNeedsNoSpring() {

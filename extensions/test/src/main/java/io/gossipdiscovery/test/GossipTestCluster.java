@@ -1,8 +1,8 @@
 package io.gossipdiscovery.test;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.node.MemoryNetwork;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.MemoryNetwork;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.test.internal.MemoryCluster;
 

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.catalog;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.shared.TcpProbe;
+import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Member;
 
 import java.time.Duration;

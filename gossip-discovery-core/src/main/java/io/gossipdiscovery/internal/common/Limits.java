@@ -1,7 +1,5 @@
 package io.gossipdiscovery.internal.common;
 
-import io.gossipdiscovery.internal.shared.TextSanitizer;
-
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;

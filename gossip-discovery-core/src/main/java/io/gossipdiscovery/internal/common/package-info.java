@@ -1,4 +1,4 @@
-/** The size limits that all layers share, and the validation of names and metadata against them. */
+/** Size limits, text handling and logging that all layers and modules share. */
 @NullMarked
 package io.gossipdiscovery.internal.common;
 

@@ -5,17 +5,17 @@ import static io.gossipdiscovery.config.StartFailedException.Reason.NOT_SECURED;
 import static io.gossipdiscovery.config.StartFailedException.Reason.PORT_TAKEN;
 
 import io.gossipdiscovery.config.StartFailedException;
-import io.gossipdiscovery.internal.encryption.EncryptionKey;
-import io.gossipdiscovery.internal.metrics.Counters;
-import io.gossipdiscovery.internal.seeds.OwnAddresses;
-import io.gossipdiscovery.internal.seeds.Seeds;
-import io.gossipdiscovery.internal.shared.BackgroundLog;
-import io.gossipdiscovery.internal.shared.config.BindConfig;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.config.SecurityConfig;
-import io.gossipdiscovery.internal.shared.config.SecurityMode;
+import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.config.BindConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.SecurityConfig;
+import io.gossipdiscovery.internal.config.SecurityMode;
+import io.gossipdiscovery.internal.transport.Counters;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.Transport;
+import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
+import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
+import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.catalog.HeldInstances;
 import io.gossipdiscovery.internal.catalog.HeldInstanceClaims;
-import io.gossipdiscovery.internal.engine.Supervisor;
+import io.gossipdiscovery.internal.node.engine.Supervisor;
 import io.gossipdiscovery.internal.swim.membership.InstanceHostValidator;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.model.Address;

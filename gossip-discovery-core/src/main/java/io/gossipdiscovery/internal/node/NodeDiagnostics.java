@@ -1,16 +1,16 @@
 package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.seeds.Seeds;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.diagnostics.EncryptionStatus;
-import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
-import io.gossipdiscovery.internal.shared.diagnostics.Explanation;
-import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry;
-import io.gossipdiscovery.internal.shared.diagnostics.NodeActivity;
-import io.gossipdiscovery.internal.shared.diagnostics.NodeInspector;
-import io.gossipdiscovery.internal.shared.diagnostics.SeedLookup;
-import io.gossipdiscovery.internal.shared.diagnostics.SettingsComparison;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.report.EncryptionStatus;
+import io.gossipdiscovery.internal.report.EndedInstance;
+import io.gossipdiscovery.internal.report.Explanation;
+import io.gossipdiscovery.internal.report.HistoryEntry;
+import io.gossipdiscovery.internal.report.NodeActivity;
+import io.gossipdiscovery.internal.report.NodeInspector;
+import io.gossipdiscovery.internal.report.SeedLookup;
+import io.gossipdiscovery.internal.report.SettingsComparison;
+import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.internal.callbacks.SubscriberQueue;
 import io.gossipdiscovery.internal.common.Limits;
-import io.gossipdiscovery.internal.engine.Supervisor;
+import io.gossipdiscovery.internal.node.callbacks.SubscriberQueue;
+import io.gossipdiscovery.internal.node.engine.Supervisor;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.events.Publisher;
 import io.gossipdiscovery.internal.swim.message.Message;

@@ -1,12 +1,12 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.internal.encryption.KeyWarnings;
-import io.gossipdiscovery.internal.history.IncompatiblePeerLogger;
-import io.gossipdiscovery.internal.seeds.Seeds;
-import io.gossipdiscovery.internal.shared.BackgroundLog;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.diagnostics.SeedLookup;
+import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.report.SeedLookup;
+import io.gossipdiscovery.internal.report.history.IncompatiblePeerLogger;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
+import io.gossipdiscovery.internal.transport.encryption.KeyWarnings;
+import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 
 import org.jspecify.annotations.Nullable;

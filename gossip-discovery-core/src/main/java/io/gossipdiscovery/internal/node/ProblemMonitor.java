@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.shared.BackgroundLog;
-import io.gossipdiscovery.internal.shared.diagnostics.ProblemTracker;
+import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.report.ProblemTracker;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 
 import org.slf4j.Logger;

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.internal.history.SettingsReportFormat;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.diagnostics.SettingsComparison;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.report.SettingsComparison;
+import io.gossipdiscovery.internal.report.history.SettingsReportFormat;
 import io.gossipdiscovery.messaging.Answers;
 import io.gossipdiscovery.model.Address;
 

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;

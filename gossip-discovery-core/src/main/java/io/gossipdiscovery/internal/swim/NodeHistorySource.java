@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.swim;
 
-import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
+import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.model.Address;
 
 import java.util.List;

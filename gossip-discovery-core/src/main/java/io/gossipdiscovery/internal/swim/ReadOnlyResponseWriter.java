@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.swim;
 
-import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
-import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails;
-import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails.Traffic;
+import io.gossipdiscovery.internal.report.EndedInstance;
+import io.gossipdiscovery.internal.report.MemberDetails;
+import io.gossipdiscovery.internal.report.MemberDetails.Traffic;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.PeerObservations;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.swim;
 
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.events.ApplicationMessages;
 import io.gossipdiscovery.internal.swim.failuredetector.FailureDetector;
 import io.gossipdiscovery.internal.swim.gossip.Gossiper;

@@ -1,12 +1,12 @@
 package io.gossipdiscovery.internal.transport;
 
-import io.gossipdiscovery.internal.encryption.KeyWarnings;
-import io.gossipdiscovery.internal.encryption.PacketCipher;
-import io.gossipdiscovery.internal.encryption.ReadOnlyQueries;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
+import io.gossipdiscovery.internal.transport.encryption.KeyWarnings;
+import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
+import io.gossipdiscovery.internal.transport.encryption.ReadOnlyQueries;
 import io.gossipdiscovery.model.Address;
 
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.transport;
 
-import io.gossipdiscovery.internal.metrics.Counters;
-import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
 import io.netty.channel.DefaultEventLoop;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.transport;
 
-import io.gossipdiscovery.internal.encryption.PacketCipher;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
+import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
 
 import org.jspecify.annotations.Nullable;
 

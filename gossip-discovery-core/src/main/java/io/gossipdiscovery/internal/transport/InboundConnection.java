@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.transport;
 
-import io.gossipdiscovery.internal.metrics.Counters.Count;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.transport.Counters.Count;
 import io.gossipdiscovery.model.Address;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.encryption.EncryptionKey;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.ProbeConfig;
+import io.gossipdiscovery.internal.node.NodeAccess;
 import io.gossipdiscovery.internal.node.Nodes;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.config.ProbeConfig;
-import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.internal.transport.Await;
+import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;

@@ -1,18 +1,18 @@
 package io.gossipdiscovery.internal.attacks;
 
-import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
+import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.attacks.TappedNetwork.Sent;
-import io.gossipdiscovery.internal.encryption.EncryptionKey;
-import io.gossipdiscovery.internal.encryption.KeyRing;
-import io.gossipdiscovery.internal.encryption.PacketCipher;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.RumorCodec;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
+import io.gossipdiscovery.internal.transport.encryption.KeyRing;
+import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
 

@@ -3,9 +3,9 @@ package io.gossipdiscovery.internal.attacks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossipdiscovery.internal.encryption.EncryptionKey;
-import io.gossipdiscovery.internal.shared.client.NodeClient;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.client.NodeClient;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
 
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;

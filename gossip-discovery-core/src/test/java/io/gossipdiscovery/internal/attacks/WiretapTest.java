@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.attacks.TappedNetwork.Sent;
-import io.gossipdiscovery.internal.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.transport.Await;
+import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
 
 import org.junit.jupiter.api.AfterAll;

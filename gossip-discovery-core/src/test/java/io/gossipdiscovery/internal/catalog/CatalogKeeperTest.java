@@ -2,8 +2,8 @@ package io.gossipdiscovery.internal.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.shared.TcpProbe.Result;
 import io.gossipdiscovery.internal.swim.TestNode;
+import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;

@@ -5,11 +5,10 @@ import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.encryption.EncryptionKey;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.diagnostics.SettingsComparison;
-import io.gossipdiscovery.internal.shared.diagnostics.SettingsComparison.Difference;
-import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.report.SettingsComparison;
+import io.gossipdiscovery.internal.report.SettingsComparison.Difference;
+import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.config.SeedSource;
-import io.gossipdiscovery.internal.seeds.Seeds;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.transport.Await;
+import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.messaging.Messaging;
 
 import org.junit.jupiter.api.AfterEach;

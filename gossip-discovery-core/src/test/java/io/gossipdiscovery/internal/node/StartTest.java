@@ -12,10 +12,10 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.config.StartFailedException;
-import io.gossipdiscovery.internal.shared.config.BindConfig;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.config.SecurityConfig;
-import io.gossipdiscovery.internal.shared.config.SecurityMode;
+import io.gossipdiscovery.internal.config.BindConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.SecurityConfig;
+import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.transport.Await;
 
 import org.junit.jupiter.api.Tag;

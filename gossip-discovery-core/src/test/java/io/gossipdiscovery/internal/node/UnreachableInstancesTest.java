@@ -5,7 +5,6 @@ import static io.gossipdiscovery.internal.node.Nodes.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Instance;
 

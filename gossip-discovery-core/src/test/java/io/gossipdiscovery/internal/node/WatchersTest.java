@@ -2,7 +2,7 @@ package io.gossipdiscovery.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Subscription;
 

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.internal.swim;
 
-import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
+import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 

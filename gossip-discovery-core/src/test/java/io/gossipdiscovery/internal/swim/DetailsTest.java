@@ -5,9 +5,9 @@ import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails;
-import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails.Traffic;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.report.MemberDetails;
+import io.gossipdiscovery.internal.report.MemberDetails.Traffic;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.PacketReader;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;

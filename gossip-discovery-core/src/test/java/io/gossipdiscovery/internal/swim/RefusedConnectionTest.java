@@ -1,10 +1,10 @@
 package io.gossipdiscovery.internal.swim;
 
-import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.CONNECTION_REFUSED;
-import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.FROZEN;
-import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
 import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
+import static io.gossipdiscovery.internal.swim.message.FailureEvidence.CONNECTION_REFUSED;
+import static io.gossipdiscovery.internal.swim.message.FailureEvidence.FROZEN;
+import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.swim;
 
-import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
+import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

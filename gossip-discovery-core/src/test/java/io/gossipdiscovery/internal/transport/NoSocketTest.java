@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.metrics.Counters;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.Address;
 

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.config.SeedSource;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.node.NodeStarter;
-import io.gossipdiscovery.internal.shared.node.SeedLists;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.NodeStarter;
+import io.gossipdiscovery.internal.node.SeedLists;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.discovery;
 
 import io.gossipdiscovery.annotation.UnstableApi;
-import io.gossipdiscovery.internal.shared.TextSanitizer;
+import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.spring.internal.discovery.LazyCopyList;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;

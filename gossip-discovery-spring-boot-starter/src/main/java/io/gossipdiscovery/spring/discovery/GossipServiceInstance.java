@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.discovery;
 
 import io.gossipdiscovery.annotation.UnstableApi;
-import io.gossipdiscovery.internal.shared.node.ClientView;
+import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.discovery.SpringMetadata;
 

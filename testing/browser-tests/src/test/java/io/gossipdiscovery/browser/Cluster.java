@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static java.lang.Boolean.TRUE;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.node.MemoryNetwork;
-import io.gossipdiscovery.internal.shared.node.NodeAccess;
-import io.gossipdiscovery.internal.shared.node.NodeStarter;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.MemoryNetwork;
+import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.NodeStarter;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
-import io.gossipdiscovery.internal.encryption.KeyRing;
-import io.gossipdiscovery.internal.encryption.PacketCipher;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.PacketReader;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.transport.encryption.KeyRing;
+import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.provider.MethodSource;

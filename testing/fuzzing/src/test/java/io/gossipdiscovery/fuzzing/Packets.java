@@ -1,9 +1,9 @@
 package io.gossipdiscovery.fuzzing;
 
-import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
+import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
-import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
-import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
+import io.gossipdiscovery.internal.report.EndedInstance;
+import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;

@@ -3,9 +3,9 @@ package io.gossipdiscovery.network;
 import static java.util.concurrent.CompletableFuture.runAsync;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.NodeAccess;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.node.NodeAccess;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.network.Event.Kind;
 

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.sim;
 
-import io.gossipdiscovery.internal.encryption.PacketCipher;
-import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
+import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
+import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.sim;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.sim;
 
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.TransportKind;

@@ -2,13 +2,13 @@ package io.gossipdiscovery.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.history.History;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.diagnostics.Explanation;
-import io.gossipdiscovery.internal.shared.diagnostics.Explanation.Step;
-import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
-import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry;
-import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry.Kind;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.report.Explanation;
+import io.gossipdiscovery.internal.report.Explanation.Step;
+import io.gossipdiscovery.internal.report.HistoryEntry;
+import io.gossipdiscovery.internal.report.HistoryEntry.Kind;
+import io.gossipdiscovery.internal.report.history.History;
+import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.MemberStatus;

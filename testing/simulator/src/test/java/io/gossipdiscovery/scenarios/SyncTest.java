@@ -4,8 +4,8 @@ import static io.gossipdiscovery.scenarios.Scenario.range;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.config.ProbeConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.ProbeConfig;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.Traffic;

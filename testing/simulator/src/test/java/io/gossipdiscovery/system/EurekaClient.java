@@ -2,7 +2,7 @@ package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.bridge.internal.registry.EurekaField;
 import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
-import io.gossipdiscovery.internal.shared.TcpProbe.Result;
+import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 
 import org.jspecify.annotations.Nullable;
 

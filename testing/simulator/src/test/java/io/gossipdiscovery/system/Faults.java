@@ -1,7 +1,7 @@
 package io.gossipdiscovery.system;
 
-import io.gossipdiscovery.internal.shared.TcpProbe.Result;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.sim.network.SimNetwork;
 
 import java.time.Duration;

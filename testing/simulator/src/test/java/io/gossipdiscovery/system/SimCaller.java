@@ -2,9 +2,9 @@ package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.shared.TcpProbe;
-import io.gossipdiscovery.internal.shared.TcpProbe.Result;
-import io.gossipdiscovery.internal.shared.diagnostics.ProblemTracker;
+import io.gossipdiscovery.internal.report.ProblemTracker;
+import io.gossipdiscovery.internal.transport.TcpProbe;
+import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.routing.Call;
 import io.gossipdiscovery.routing.Caller;
 import io.gossipdiscovery.routing.ConnectionFailure;

@@ -11,8 +11,8 @@ import io.gossipdiscovery.bridge.internal.link.LinkNetwork;
 import io.gossipdiscovery.bridge.internal.link.PollFailure;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.bridge.internal.link.SiteWeight;
-import io.gossipdiscovery.internal.shared.TcpProbe;
-import io.gossipdiscovery.internal.shared.TcpProbe.Result;
+import io.gossipdiscovery.internal.transport.TcpProbe;
+import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.Instance;
 import io.netty.util.NetUtil;
 

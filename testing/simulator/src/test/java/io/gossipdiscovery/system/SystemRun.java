@@ -1,7 +1,7 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.internal.catalog.MemberCatalog;
-import io.gossipdiscovery.internal.shared.TcpProbe.Result;
+import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.system.Faults.Scope;
 

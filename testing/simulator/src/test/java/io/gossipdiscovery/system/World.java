@@ -1,7 +1,7 @@
 package io.gossipdiscovery.system;
 
-import io.gossipdiscovery.internal.shared.TcpProbe.Result;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.SimFailure;
 

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.bench.cluster;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.ProbeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.config.ProbeConfig;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;

@@ -19,7 +19,7 @@ import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
-import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.Subscription;
 import io.netty.channel.EventLoopGroup;

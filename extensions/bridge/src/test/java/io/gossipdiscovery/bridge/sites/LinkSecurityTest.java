@@ -25,8 +25,8 @@ import io.gossipdiscovery.bridge.internal.link.LinkCipher;
 import io.gossipdiscovery.bridge.internal.link.PollFailure;
 import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.bridge.sites.Proxy.Reply;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.NodeAccess;
 import io.gossipdiscovery.model.SiteLink.State;
 
 import org.junit.jupiter.api.AfterEach;

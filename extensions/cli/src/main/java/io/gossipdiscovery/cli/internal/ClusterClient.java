@@ -1,9 +1,9 @@
 package io.gossipdiscovery.cli.internal;
 
 import io.gossipdiscovery.config.SeedSource;
-import io.gossipdiscovery.internal.shared.client.NodeClient;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.node.SeedLists;
+import io.gossipdiscovery.internal.client.NodeClient;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.SeedLists;
 import io.gossipdiscovery.model.Address;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.cli.internal;
 
-import io.gossipdiscovery.internal.shared.TextSanitizer;
+import io.gossipdiscovery.internal.common.TextSanitizer;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.ILoggerFactory;

@@ -1,11 +1,11 @@
 package io.gossipdiscovery.cli.internal;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.shared.client.NodeClient;
-import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
-import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance.Cause;
-import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails;
-import io.gossipdiscovery.internal.shared.node.NodeReports;
+import io.gossipdiscovery.internal.client.NodeClient;
+import io.gossipdiscovery.internal.node.NodeReports;
+import io.gossipdiscovery.internal.report.EndedInstance;
+import io.gossipdiscovery.internal.report.EndedInstance.Cause;
+import io.gossipdiscovery.internal.report.MemberDetails;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;

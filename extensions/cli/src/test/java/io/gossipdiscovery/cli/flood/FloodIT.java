@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.cli.flood.AgentProcess.Port;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.NodeAccess;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

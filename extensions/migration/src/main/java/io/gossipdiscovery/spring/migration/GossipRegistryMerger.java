@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.migration;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.shared.LruMap;
+import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.routing.Candidate;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.migration;
 
-import io.gossipdiscovery.internal.shared.TextSanitizer;
+import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 

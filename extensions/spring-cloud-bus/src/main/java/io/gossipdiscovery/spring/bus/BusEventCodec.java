@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.bus;
 
-import io.gossipdiscovery.internal.shared.TextSanitizer;
+import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.spring.internal.events.EventJson;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.test;
 
-import io.gossipdiscovery.internal.shared.node.MemoryNetwork;
+import io.gossipdiscovery.internal.node.MemoryNetwork;
 import io.gossipdiscovery.spring.internal.settings.TestIsolation;
 import io.gossipdiscovery.test.GossipTestCluster;
 import io.gossipdiscovery.test.internal.MemoryCluster;

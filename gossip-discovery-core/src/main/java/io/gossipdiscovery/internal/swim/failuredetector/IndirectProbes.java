@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.swim.failuredetector;
 
-import io.gossipdiscovery.internal.shared.config.ProbeConfig;
+import io.gossipdiscovery.internal.config.ProbeConfig;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.gossip.RoundTrips;
 import io.gossipdiscovery.internal.swim.membership.MemberList;

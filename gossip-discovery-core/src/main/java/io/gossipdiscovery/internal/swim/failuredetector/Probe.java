@@ -1,9 +1,9 @@
 package io.gossipdiscovery.internal.swim.failuredetector;
 
-import io.gossipdiscovery.internal.shared.diagnostics.Explanation.ReplyPath;
-import io.gossipdiscovery.internal.shared.diagnostics.Explanation.TcpAnswer;
-import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
+import io.gossipdiscovery.internal.report.Explanation.ReplyPath;
+import io.gossipdiscovery.internal.report.Explanation.TcpAnswer;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
+import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;

@@ -1,12 +1,12 @@
 package io.gossipdiscovery.internal.swim.failuredetector;
 
-import io.gossipdiscovery.internal.shared.config.ProbeConfig;
-import io.gossipdiscovery.internal.shared.diagnostics.Explanation.TcpAnswer;
-import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
+import io.gossipdiscovery.internal.config.ProbeConfig;
+import io.gossipdiscovery.internal.report.Explanation.TcpAnswer;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.Membership;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
+import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.Rumor;

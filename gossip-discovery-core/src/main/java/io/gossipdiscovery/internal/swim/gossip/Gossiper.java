@@ -1,12 +1,12 @@
 package io.gossipdiscovery.internal.swim.gossip;
 
 import io.gossipdiscovery.config.DisseminationMode;
-import io.gossipdiscovery.internal.shared.config.DisseminationConfig;
-import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
+import io.gossipdiscovery.internal.config.DisseminationConfig;
 import io.gossipdiscovery.internal.swim.membership.JoinProgress;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
+import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.RumorCodec;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.swim.gossip;
 
-import io.gossipdiscovery.internal.shared.config.DisseminationConfig;
+import io.gossipdiscovery.internal.config.DisseminationConfig;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;

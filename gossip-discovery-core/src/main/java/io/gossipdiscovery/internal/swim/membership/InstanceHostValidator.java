@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.swim.membership;
 
-import io.gossipdiscovery.internal.shared.UrlParts;
+import io.gossipdiscovery.internal.common.UrlParts;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 

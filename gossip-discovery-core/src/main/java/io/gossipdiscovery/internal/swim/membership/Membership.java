@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.swim.membership;
 
-import io.gossipdiscovery.internal.shared.config.SyncConfig;
-import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
+import io.gossipdiscovery.internal.config.SyncConfig;
 import io.gossipdiscovery.internal.swim.message.DropReason;
+import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.swim.message;
 
 import io.gossipdiscovery.internal.common.Limits;
-import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
-import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails;
+import io.gossipdiscovery.internal.report.EndedInstance;
+import io.gossipdiscovery.internal.report.MemberDetails;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
 

@@ -1,10 +1,9 @@
 package io.gossipdiscovery.internal.swim.message;
 
 import io.gossipdiscovery.internal.common.Limits;
-import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
-import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
-import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails;
-import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails.Traffic;
+import io.gossipdiscovery.internal.report.EndedInstance;
+import io.gossipdiscovery.internal.report.MemberDetails;
+import io.gossipdiscovery.internal.report.MemberDetails.Traffic;
 import io.gossipdiscovery.internal.swim.message.Message.EventItem;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.MemberStatus;

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.swim.message;
 
 import io.gossipdiscovery.internal.common.Limits;
-import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.swim.runtime;
 
-import io.gossipdiscovery.internal.shared.diagnostics.Explanation.ReplyPath;
-import io.gossipdiscovery.internal.shared.diagnostics.Explanation.TcpAnswer;
-import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
+import io.gossipdiscovery.internal.report.Explanation.ReplyPath;
+import io.gossipdiscovery.internal.report.Explanation.TcpAnswer;
+import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.model.NodeId;
 
 import org.jspecify.annotations.Nullable;

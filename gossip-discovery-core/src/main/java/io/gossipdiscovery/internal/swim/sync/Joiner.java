@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.swim.sync;
 
-import io.gossipdiscovery.internal.shared.config.SyncConfig;
+import io.gossipdiscovery.internal.config.SyncConfig;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.FormerMembers;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;

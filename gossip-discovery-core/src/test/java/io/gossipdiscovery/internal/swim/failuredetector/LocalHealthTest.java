@@ -2,8 +2,8 @@ package io.gossipdiscovery.internal.swim.failuredetector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.config.ProbeConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.ProbeConfig;
 import io.gossipdiscovery.internal.swim.TestContext;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 

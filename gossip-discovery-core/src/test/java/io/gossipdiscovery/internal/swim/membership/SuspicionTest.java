@@ -1,14 +1,14 @@
 package io.gossipdiscovery.internal.swim.membership;
 
-import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.CONNECTION_REFUSED;
-import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.FROZEN;
-import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
+import static io.gossipdiscovery.internal.swim.message.FailureEvidence.CONNECTION_REFUSED;
+import static io.gossipdiscovery.internal.swim.message.FailureEvidence.FROZEN;
+import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.config.SuspicionConfig;
-import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.SuspicionConfig;
+import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;

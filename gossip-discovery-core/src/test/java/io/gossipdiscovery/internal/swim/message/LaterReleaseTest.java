@@ -2,8 +2,7 @@ package io.gossipdiscovery.internal.swim.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
-import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails;
+import io.gossipdiscovery.internal.report.MemberDetails;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;

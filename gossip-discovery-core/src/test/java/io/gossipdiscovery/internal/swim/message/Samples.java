@@ -1,8 +1,7 @@
 package io.gossipdiscovery.internal.swim.message;
 
-import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
-import io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence;
-import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails;
+import io.gossipdiscovery.internal.report.EndedInstance;
+import io.gossipdiscovery.internal.report.MemberDetails;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;

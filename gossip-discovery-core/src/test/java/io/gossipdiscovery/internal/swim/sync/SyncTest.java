@@ -1,9 +1,9 @@
 package io.gossipdiscovery.internal.swim.sync;
 
-import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
 import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.metadata;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
+import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

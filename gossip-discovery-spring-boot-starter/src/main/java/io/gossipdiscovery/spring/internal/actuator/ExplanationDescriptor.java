@@ -2,8 +2,8 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 
-import io.gossipdiscovery.internal.shared.diagnostics.EndedInstance;
-import io.gossipdiscovery.internal.shared.diagnostics.Explanation;
+import io.gossipdiscovery.internal.report.EndedInstance;
+import io.gossipdiscovery.internal.report.Explanation;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;

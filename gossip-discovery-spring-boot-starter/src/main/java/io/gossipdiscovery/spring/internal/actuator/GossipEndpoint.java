@@ -2,9 +2,9 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.shared.diagnostics.SettingsComparison;
-import io.gossipdiscovery.internal.shared.node.NodeAccess;
-import io.gossipdiscovery.internal.shared.node.PrometheusTargets;
+import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.report.PrometheusTargets;
+import io.gossipdiscovery.internal.report.SettingsComparison;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EventDescriptor;

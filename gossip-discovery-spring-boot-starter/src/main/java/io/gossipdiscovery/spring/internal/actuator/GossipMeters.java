@@ -2,8 +2,8 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.shared.node.NodeAccess;
-import io.gossipdiscovery.internal.shared.node.NodeReports;
+import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.NodeReports;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.ProblemKind;

@@ -1,13 +1,13 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.diagnostics.EncryptionStatus;
-import io.gossipdiscovery.internal.shared.diagnostics.NodeActivity;
-import io.gossipdiscovery.internal.shared.diagnostics.NodeActivity.Minute;
-import io.gossipdiscovery.internal.shared.diagnostics.NodeActivity.RejectedSender;
-import io.gossipdiscovery.internal.shared.diagnostics.SeedLookup;
-import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.report.EncryptionStatus;
+import io.gossipdiscovery.internal.report.NodeActivity;
+import io.gossipdiscovery.internal.report.NodeActivity.Minute;
+import io.gossipdiscovery.internal.report.NodeActivity.RejectedSender;
+import io.gossipdiscovery.internal.report.SeedLookup;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.spring.internal.configserver;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.shared.client.NodeClient;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.client.NodeClient;
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.node.ConfigMapping;

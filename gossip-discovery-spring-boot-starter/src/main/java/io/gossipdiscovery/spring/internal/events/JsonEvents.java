@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.events;
 
-import io.gossipdiscovery.internal.shared.TextSanitizer;
+import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.messaging.Answers;
 import io.gossipdiscovery.messaging.EventQueue;
 import io.gossipdiscovery.messaging.EventsLost;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.internal.shared.TcpProbe;
+import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.routing.ConnectionFailure;
 import io.gossipdiscovery.routing.Target;
 

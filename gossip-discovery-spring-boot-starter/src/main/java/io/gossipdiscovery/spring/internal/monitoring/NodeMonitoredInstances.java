@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.monitoring;
 
-import io.gossipdiscovery.internal.shared.node.MonitoredInstance;
+import io.gossipdiscovery.internal.report.MonitoredInstance;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.spi.MonitoredInstances;
 

@@ -2,12 +2,12 @@ package io.gossipdiscovery.spring.internal.network;
 
 import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
 
-import io.gossipdiscovery.internal.shared.UrlParts;
-import io.gossipdiscovery.internal.shared.config.BindConfig;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.config.SecurityMode;
-import io.gossipdiscovery.internal.shared.node.ClusterKeys;
-import io.gossipdiscovery.internal.shared.node.ThisMachine;
+import io.gossipdiscovery.internal.common.UrlParts;
+import io.gossipdiscovery.internal.config.BindConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.SecurityMode;
+import io.gossipdiscovery.internal.node.ClusterKeys;
+import io.gossipdiscovery.internal.node.ThisMachine;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;

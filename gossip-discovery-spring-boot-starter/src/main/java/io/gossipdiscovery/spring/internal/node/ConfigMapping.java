@@ -3,8 +3,8 @@ package io.gossipdiscovery.spring.internal.node;
 import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
 import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
 
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.node.SeedLists;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.SeedLists;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.spring.internal.network.BindMapping;

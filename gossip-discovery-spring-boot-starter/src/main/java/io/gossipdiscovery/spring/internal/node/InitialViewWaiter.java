@@ -2,9 +2,9 @@ package io.gossipdiscovery.spring.internal.node;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.shared.TextSanitizer;
-import io.gossipdiscovery.internal.shared.diagnostics.SeedLookup;
-import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.internal.common.TextSanitizer;
+import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.report.SeedLookup;
 import io.gossipdiscovery.model.Address;
 
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.spring.internal.node;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.shared.TcpProbe;
-import io.gossipdiscovery.internal.shared.node.NodeAccess;
-import io.gossipdiscovery.internal.shared.node.SeedLists;
-import io.gossipdiscovery.internal.shared.node.ThisMachine;
+import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.SeedLists;
+import io.gossipdiscovery.internal.node.ThisMachine;
+import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spring.internal.node.JoinGate.ReadyNodes;
 

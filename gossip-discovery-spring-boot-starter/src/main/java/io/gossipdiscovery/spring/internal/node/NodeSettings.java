@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.node;
 
-import io.gossipdiscovery.internal.shared.config.BindConfig;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.config.BindConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 
 import org.springframework.cloud.commons.util.InetUtilsProperties;

@@ -2,9 +2,9 @@ package io.gossipdiscovery.spring.internal.node;
 
 import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
 
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.config.SecurityConfig;
-import io.gossipdiscovery.internal.shared.node.ClusterKeys;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.SecurityConfig;
+import io.gossipdiscovery.internal.node.ClusterKeys;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.spi.FileSetting;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.node;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.internal.node.NodeAccess;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.internal.node.JoinGate.Reason;
 import io.gossipdiscovery.spring.internal.settings.JoinProperties;

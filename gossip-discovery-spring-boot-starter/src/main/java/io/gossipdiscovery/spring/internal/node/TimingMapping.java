@@ -2,11 +2,11 @@ package io.gossipdiscovery.spring.internal.node;
 
 import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
 
-import io.gossipdiscovery.internal.shared.config.DisseminationConfig;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.config.ProbeConfig;
-import io.gossipdiscovery.internal.shared.config.SuspicionConfig;
-import io.gossipdiscovery.internal.shared.config.SyncConfig;
+import io.gossipdiscovery.internal.config.DisseminationConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.ProbeConfig;
+import io.gossipdiscovery.internal.config.SuspicionConfig;
+import io.gossipdiscovery.internal.config.SyncConfig;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 

@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.internal.registration;
 import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
 import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
 
-import io.gossipdiscovery.internal.shared.UrlParts;
+import io.gossipdiscovery.internal.common.UrlParts;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;

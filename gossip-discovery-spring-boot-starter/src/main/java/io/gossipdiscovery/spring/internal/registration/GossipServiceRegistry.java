@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.registration;
 
-import io.gossipdiscovery.internal.shared.node.Instances;
+import io.gossipdiscovery.internal.node.Instances;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.node.GossipNode;

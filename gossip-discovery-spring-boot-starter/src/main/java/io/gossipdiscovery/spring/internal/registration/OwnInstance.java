@@ -2,8 +2,8 @@ package io.gossipdiscovery.spring.internal.registration;
 
 import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
 
-import io.gossipdiscovery.internal.shared.config.BindConfig;
-import io.gossipdiscovery.internal.shared.node.ThisMachine;
+import io.gossipdiscovery.internal.config.BindConfig;
+import io.gossipdiscovery.internal.node.ThisMachine;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.registration;
 
-import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.internal.node.DaemonThreads;
 

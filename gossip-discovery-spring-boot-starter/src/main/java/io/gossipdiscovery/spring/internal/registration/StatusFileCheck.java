@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.internal.registration;
 
 import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
 
-import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.spi.FileSetting;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.settings;
 
 import io.gossipdiscovery.config.DisseminationMode;
-import io.gossipdiscovery.internal.shared.config.SecurityMode;
+import io.gossipdiscovery.internal.config.SecurityMode;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;

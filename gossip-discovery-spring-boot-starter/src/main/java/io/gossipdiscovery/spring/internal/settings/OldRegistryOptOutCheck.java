@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.settings;
 
-import io.gossipdiscovery.internal.shared.config.BindConfig;
+import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.slf4j.Logger;

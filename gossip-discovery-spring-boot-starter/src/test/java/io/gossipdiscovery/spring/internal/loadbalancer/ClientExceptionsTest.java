@@ -9,7 +9,7 @@ import static io.gossipdiscovery.routing.ConnectionFailure.UNKNOWN_HOST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.gossipdiscovery.internal.shared.TcpProbe;
+import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.routing.ConnectionFailure;
 import io.gossipdiscovery.routing.Outcome;

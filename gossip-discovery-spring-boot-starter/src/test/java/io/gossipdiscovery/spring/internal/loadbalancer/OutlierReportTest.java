@@ -7,8 +7,8 @@ import com.jayway.jsonpath.DocumentContext;
 import com.jayway.jsonpath.JsonPath;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry;
-import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Call;

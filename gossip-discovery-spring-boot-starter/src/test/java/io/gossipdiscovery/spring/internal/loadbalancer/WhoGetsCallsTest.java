@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.diagnostics.HistoryEntry;
-import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.Applications;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.catalog.MemberCatalog;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.Settings;
 

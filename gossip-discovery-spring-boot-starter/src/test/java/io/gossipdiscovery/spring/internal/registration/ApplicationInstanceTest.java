@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.internal.registration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.gossipdiscovery.internal.shared.config.BindConfig;
+import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.Settings;

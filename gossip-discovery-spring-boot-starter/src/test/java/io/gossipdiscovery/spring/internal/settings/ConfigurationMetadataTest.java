@@ -2,10 +2,10 @@ package io.gossipdiscovery.spring.internal.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.shared.config.DisseminationConfig;
-import io.gossipdiscovery.internal.shared.config.ProbeConfig;
-import io.gossipdiscovery.internal.shared.config.SuspicionConfig;
-import io.gossipdiscovery.internal.shared.config.SyncConfig;
+import io.gossipdiscovery.internal.config.DisseminationConfig;
+import io.gossipdiscovery.internal.config.ProbeConfig;
+import io.gossipdiscovery.internal.config.SuspicionConfig;
+import io.gossipdiscovery.internal.config.SyncConfig;
 import io.gossipdiscovery.spring.Settings;
 
 import org.junit.jupiter.api.Test;

@@ -7,8 +7,8 @@ import com.sun.net.httpserver.HttpServer;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.model.Instance;
 
 import java.io.BufferedReader;

@@ -12,7 +12,7 @@ import com.google.gson.JsonParser;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.config.Api;
-import io.gossipdiscovery.internal.shared.node.PrometheusTargets;
+import io.gossipdiscovery.internal.report.PrometheusTargets;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.sim.memberlist;
 
-import static io.gossipdiscovery.internal.shared.diagnostics.FailureEvidence.NO_REPLY;
+import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.sim.report;
 
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.config.ProbeConfig;
-import io.gossipdiscovery.internal.shared.config.SuspicionConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.ProbeConfig;
+import io.gossipdiscovery.internal.config.SuspicionConfig;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimSetup;
 import io.gossipdiscovery.sim.memberlist.MemberlistModel;

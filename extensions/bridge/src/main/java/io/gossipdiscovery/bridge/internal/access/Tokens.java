@@ -1,8 +1,8 @@
 package io.gossipdiscovery.bridge.internal.access;
 
 import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
-import io.gossipdiscovery.internal.shared.BackgroundLog;
-import io.gossipdiscovery.internal.shared.SecretFile;
+import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.common.SecretFile;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

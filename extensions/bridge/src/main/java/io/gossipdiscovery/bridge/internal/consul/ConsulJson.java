@@ -4,7 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
-import io.gossipdiscovery.internal.shared.node.Instances;
+import io.gossipdiscovery.internal.node.Instances;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.routing.Route;
 

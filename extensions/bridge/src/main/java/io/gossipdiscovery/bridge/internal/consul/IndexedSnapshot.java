@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.consul;
 
 import io.gossipdiscovery.bridge.internal.http.Response;
-import io.gossipdiscovery.internal.shared.LruMap;
+import io.gossipdiscovery.internal.common.LruMap;
 
 import java.util.List;
 import java.util.Map;

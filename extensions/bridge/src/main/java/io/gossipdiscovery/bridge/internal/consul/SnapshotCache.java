@@ -3,7 +3,7 @@ package io.gossipdiscovery.bridge.internal.consul;
 import io.gossipdiscovery.bridge.internal.runtime.ServiceAliases;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Site;
-import io.gossipdiscovery.internal.shared.LruMap;
+import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;

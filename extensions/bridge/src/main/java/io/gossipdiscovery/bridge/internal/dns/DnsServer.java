@@ -9,7 +9,7 @@ import io.gossipdiscovery.bridge.internal.runtime.FairLimit;
 import io.gossipdiscovery.bridge.internal.runtime.RateLimit;
 import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
 import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
-import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;

@@ -13,7 +13,7 @@ import io.gossipdiscovery.bridge.internal.runtime.ServiceAliases;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.PortStatus;
-import io.gossipdiscovery.internal.shared.node.ClientView;
+import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Route;

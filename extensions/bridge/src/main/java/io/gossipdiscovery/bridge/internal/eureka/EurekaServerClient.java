@@ -8,7 +8,7 @@ import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 
 import io.gossipdiscovery.bridge.internal.registry.InstanceQuota;
-import io.gossipdiscovery.internal.shared.TextSanitizer;
+import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.model.Instance;
 
 import java.io.FilterInputStream;

@@ -8,7 +8,7 @@ import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.bridge.internal.registry.Registry;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
-import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
 import io.netty.util.concurrent.DefaultThreadFactory;

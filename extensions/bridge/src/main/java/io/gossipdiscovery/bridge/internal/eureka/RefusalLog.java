@@ -2,9 +2,9 @@ package io.gossipdiscovery.bridge.internal.eureka;
 
 import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.runtime.RateLimit;
-import io.gossipdiscovery.internal.shared.BackgroundLog;
-import io.gossipdiscovery.internal.shared.LruMap;
-import io.gossipdiscovery.internal.shared.TextSanitizer;
+import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.common.LruMap;
+import io.gossipdiscovery.internal.common.TextSanitizer;
 
 import org.slf4j.Logger;
 

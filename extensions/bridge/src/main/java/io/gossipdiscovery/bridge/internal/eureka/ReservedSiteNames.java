@@ -3,7 +3,7 @@ package io.gossipdiscovery.bridge.internal.eureka;
 import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.shared.node.ClientView;
+import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.model.ServiceName;
 
 import java.util.Optional;

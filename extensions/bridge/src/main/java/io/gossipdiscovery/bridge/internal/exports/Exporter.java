@@ -13,7 +13,7 @@ import io.gossipdiscovery.bridge.internal.link.LinkKeys;
 import io.gossipdiscovery.bridge.internal.link.PollFailure;
 import io.gossipdiscovery.bridge.internal.link.PollRequest;
 import io.gossipdiscovery.bridge.internal.link.PollResponse;
-import io.gossipdiscovery.internal.shared.LruMap;
+import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.Subscription;
 
 import java.util.LinkedHashSet;

@@ -3,7 +3,7 @@ package io.gossipdiscovery.bridge.internal.http;
 import io.gossipdiscovery.bridge.internal.access.Party;
 import io.gossipdiscovery.bridge.internal.access.Tokens;
 import io.gossipdiscovery.bridge.internal.runtime.RateLimit;
-import io.gossipdiscovery.internal.shared.LruMap;
+import io.gossipdiscovery.internal.common.LruMap;
 import io.netty.util.NetUtil;
 
 import org.jspecify.annotations.Nullable;

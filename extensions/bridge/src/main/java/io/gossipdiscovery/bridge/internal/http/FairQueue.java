@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.http;
 
 import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
-import io.gossipdiscovery.internal.shared.LruMap;
+import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.Subscription;
 
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.bridge.internal.imports;
 
 import io.gossipdiscovery.bridge.internal.link.LinkNetwork;
-import io.gossipdiscovery.internal.shared.TcpProbe;
-import io.gossipdiscovery.internal.shared.TcpProbe.Result;
+import io.gossipdiscovery.internal.transport.TcpProbe;
+import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.Instance;
 
 import java.util.Collection;

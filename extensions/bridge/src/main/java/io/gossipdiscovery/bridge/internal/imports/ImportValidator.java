@@ -4,7 +4,7 @@ import io.gossipdiscovery.bridge.internal.link.InstanceGroup;
 import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.SharedMetadata;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
-import io.gossipdiscovery.internal.shared.node.Instances;
+import io.gossipdiscovery.internal.node.Instances;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;

@@ -3,7 +3,7 @@ package io.gossipdiscovery.bridge.internal.imports;
 import io.gossipdiscovery.bridge.internal.access.TlsFiles;
 import io.gossipdiscovery.bridge.internal.link.LinkNetwork;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
-import io.gossipdiscovery.internal.shared.TcpProbe;
+import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Instance;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslContext;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.link;
 
-import io.gossipdiscovery.internal.shared.node.Instances;
+import io.gossipdiscovery.internal.node.Instances;
 import io.gossipdiscovery.model.Instance;
 
 import java.nio.ByteBuffer;

@@ -2,9 +2,9 @@ package io.gossipdiscovery.bridge.internal.link;
 
 import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
-import io.gossipdiscovery.internal.shared.BackgroundLog;
-import io.gossipdiscovery.internal.shared.SecretFile;
-import io.gossipdiscovery.internal.shared.config.SecurityConfig;
+import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.common.SecretFile;
+import io.gossipdiscovery.internal.config.SecurityConfig;
 
 import org.slf4j.Logger;
 

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.link;
 
-import io.gossipdiscovery.internal.shared.TcpProbe;
+import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Instance;
 
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.link;
 
 import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
-import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.model.SiteLink;
 
 import org.slf4j.Logger;

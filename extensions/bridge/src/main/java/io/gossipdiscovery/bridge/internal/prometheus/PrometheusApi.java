@@ -7,7 +7,7 @@ import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.Response;
-import io.gossipdiscovery.internal.shared.node.PrometheusTargets;
+import io.gossipdiscovery.internal.report.PrometheusTargets;
 
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.shared.node.Instances;
+import io.gossipdiscovery.internal.node.Instances;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
 import io.gossipdiscovery.bridge.internal.runtime.AllowedAddresses;
-import io.gossipdiscovery.internal.shared.LruMap;
+import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.Address;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
-import io.gossipdiscovery.internal.shared.node.Instances;
+import io.gossipdiscovery.internal.node.Instances;
 import io.gossipdiscovery.model.Instance;
 
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
-import io.gossipdiscovery.internal.shared.node.Instances;
+import io.gossipdiscovery.internal.node.Instances;
 import io.gossipdiscovery.model.Address;
 
 import java.net.InetAddress;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
-import io.gossipdiscovery.internal.shared.LruMap;
+import io.gossipdiscovery.internal.common.LruMap;
 
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.shared.node.ClientView;
+import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.model.Instance;
 
 import java.util.LinkedHashSet;

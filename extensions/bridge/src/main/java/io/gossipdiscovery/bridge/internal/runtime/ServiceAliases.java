@@ -2,7 +2,7 @@ package io.gossipdiscovery.bridge.internal.runtime;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.shared.LruMap;
+import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.routing.Router;

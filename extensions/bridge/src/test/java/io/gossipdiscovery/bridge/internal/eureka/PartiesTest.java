@@ -11,7 +11,7 @@ import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.consul.ConsulTags;
 import io.gossipdiscovery.bridge.internal.registry.Nodes;
-import io.gossipdiscovery.internal.shared.BackgroundLog;
+import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.model.Instance;
 
 import org.junit.jupiter.api.AfterEach;

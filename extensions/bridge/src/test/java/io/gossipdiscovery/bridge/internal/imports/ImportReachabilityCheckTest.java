@@ -3,7 +3,7 @@ package io.gossipdiscovery.bridge.internal.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.bridge.internal.link.LinkNetwork;
-import io.gossipdiscovery.internal.shared.TcpProbe.Result;
+import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.Instance;
 
 import org.junit.jupiter.params.ParameterizedTest;

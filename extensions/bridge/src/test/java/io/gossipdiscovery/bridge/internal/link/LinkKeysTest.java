@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
-import io.gossipdiscovery.internal.shared.BackgroundLog;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.config.NodeConfig;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

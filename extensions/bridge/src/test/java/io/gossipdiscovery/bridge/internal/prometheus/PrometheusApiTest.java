@@ -7,8 +7,8 @@ import com.google.gson.JsonParser;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
-import io.gossipdiscovery.internal.shared.node.MonitoredInstance;
-import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.report.MonitoredInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 

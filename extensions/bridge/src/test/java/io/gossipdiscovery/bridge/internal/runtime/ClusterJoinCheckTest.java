@@ -5,10 +5,10 @@ import static io.gossipdiscovery.bridge.internal.registry.Nodes.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.config.SecurityMode;
-import io.gossipdiscovery.internal.shared.node.MemoryNetwork;
-import io.gossipdiscovery.internal.shared.node.SeedLists;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.SecurityMode;
+import io.gossipdiscovery.internal.node.MemoryNetwork;
+import io.gossipdiscovery.internal.node.SeedLists;
 import io.gossipdiscovery.model.Instance;
 
 import org.junit.jupiter.api.Test;

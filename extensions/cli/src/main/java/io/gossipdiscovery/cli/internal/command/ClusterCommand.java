@@ -2,7 +2,7 @@ package io.gossipdiscovery.cli.internal.command;
 
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.shared.SimilarNames;
+import io.gossipdiscovery.internal.common.SimilarNames;
 
 import picocli.CommandLine.ParentCommand;
 

@@ -8,8 +8,8 @@ import io.gossipdiscovery.cli.internal.DefaultPort;
 import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
 import io.gossipdiscovery.cli.internal.node.AgentCommand;
 import io.gossipdiscovery.cli.internal.node.SharedOptions;
-import io.gossipdiscovery.internal.shared.TextSanitizer;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.common.TextSanitizer;
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.model.Address;
 
 import picocli.CommandLine;

@@ -2,8 +2,8 @@ package io.gossipdiscovery.cli.internal.command;
 
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
-import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails;
-import io.gossipdiscovery.internal.shared.diagnostics.MemberDetails.Traffic;
+import io.gossipdiscovery.internal.report.MemberDetails;
+import io.gossipdiscovery.internal.report.MemberDetails.Traffic;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.ProblemKind;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.cli.internal.command;
 
 import io.gossipdiscovery.cli.internal.ClusterClient;
-import io.gossipdiscovery.internal.shared.node.ClusterKeys;
+import io.gossipdiscovery.internal.node.ClusterKeys;
 
 import picocli.CommandLine.Command;
 

@@ -3,8 +3,8 @@ package io.gossipdiscovery.cli.internal.command;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.Table;
-import io.gossipdiscovery.internal.shared.diagnostics.SettingsComparison;
-import io.gossipdiscovery.internal.shared.node.NodeReports;
+import io.gossipdiscovery.internal.node.NodeReports;
+import io.gossipdiscovery.internal.report.SettingsComparison;
 import io.gossipdiscovery.model.Address;
 
 import picocli.CommandLine.Command;

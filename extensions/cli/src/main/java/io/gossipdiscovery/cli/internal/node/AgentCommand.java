@@ -11,7 +11,7 @@ import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.cli.internal.FatalErrors;
 import io.gossipdiscovery.cli.internal.Log;
-import io.gossipdiscovery.internal.shared.TcpProbe;
+import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Subscription;
 
 import org.slf4j.LoggerFactory;

@@ -2,10 +2,10 @@ package io.gossipdiscovery.cli.internal.node;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.shared.BackgroundLog;
-import io.gossipdiscovery.internal.shared.TcpProbe;
-import io.gossipdiscovery.internal.shared.node.Instances;
-import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.node.Instances;
+import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;

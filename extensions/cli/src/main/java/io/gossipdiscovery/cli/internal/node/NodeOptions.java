@@ -4,11 +4,11 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.DefaultPort;
 import io.gossipdiscovery.config.StartFailedException;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.config.SecurityMode;
-import io.gossipdiscovery.internal.shared.node.NodeAccess;
-import io.gossipdiscovery.internal.shared.node.SeedLists;
-import io.gossipdiscovery.internal.shared.node.ThisMachine;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.SecurityMode;
+import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.SeedLists;
+import io.gossipdiscovery.internal.node.ThisMachine;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeMetadata;
 

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.cli.internal.node;
 
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
 
 import java.util.List;
 import java.util.Map;

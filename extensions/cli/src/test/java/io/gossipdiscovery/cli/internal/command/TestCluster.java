@@ -1,11 +1,11 @@
 package io.gossipdiscovery.cli.internal.command;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.seeds.Seeds;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
 import io.gossipdiscovery.internal.transport.Transport;
+import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.cli.internal.node;
 
 import static io.gossipdiscovery.cli.internal.command.TestCluster.await;
-import static io.gossipdiscovery.internal.shared.TcpProbe.Result.ACCEPTED;
-import static io.gossipdiscovery.internal.shared.TcpProbe.Result.NO_REPLY;
-import static io.gossipdiscovery.internal.shared.TcpProbe.Result.REFUSED;
+import static io.gossipdiscovery.internal.transport.TcpProbe.Result.ACCEPTED;
+import static io.gossipdiscovery.internal.transport.TcpProbe.Result.NO_REPLY;
+import static io.gossipdiscovery.internal.transport.TcpProbe.Result.REFUSED;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,8 +11,8 @@ import com.sun.net.httpserver.HttpServer;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
-import io.gossipdiscovery.internal.shared.node.NodeAccess;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.NodeAccess;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;

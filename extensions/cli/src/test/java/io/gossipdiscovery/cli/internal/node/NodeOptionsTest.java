@@ -2,7 +2,7 @@ package io.gossipdiscovery.cli.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.shared.config.NodeConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
 
 import org.junit.jupiter.api.Test;
 

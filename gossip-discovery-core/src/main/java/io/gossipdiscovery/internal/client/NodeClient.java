@@ -1,0 +1,390 @@
+package io.gossipdiscovery.internal.client;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.common.TextSanitizer;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.report.EndedInstance;
+import io.gossipdiscovery.internal.report.MemberDetails;
+import io.gossipdiscovery.internal.swim.membership.ReceivedMetadata;
+import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.Packet;
+import io.gossipdiscovery.internal.swim.message.PacketReader;
+import io.gossipdiscovery.internal.swim.message.PacketWriter;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
+import io.gossipdiscovery.internal.swim.message.WireVersions;
+import io.gossipdiscovery.internal.transport.Frame;
+import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
+import io.gossipdiscovery.internal.transport.encryption.KeyRing;
+import io.gossipdiscovery.internal.transport.encryption.KeySource;
+import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
+import io.gossipdiscovery.internal.transport.seeds.Seeds;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.NodeMetadata;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Queries nodes over TCP without joining their cluster. The command line and {@code NodeReader} are
+ * built on it.
+ *
+ * <p>Thread-safe. Each method opens a connection, and throws an {@link IOException} if there is no
+ * answer within some seconds. Unless a seed is being queried, the answering node's advertised
+ * address must equal the address that was contacted, so that a relay cannot pass one node off as
+ * another.
+ */
+public final class NodeClient {
+
+    private static final int TIMEOUT_MILLIS = 2_000;
+
+    /**
+     * The total time allowed for reading one response packet. The socket's timeout applies only to
+     * each read, so without this limit a node that trickles bytes could block the client almost
+     * indefinitely.
+     */
+    private static final long PACKET_TIMEOUT_NANOS = 5_000_000_000L;
+
+    private final String cluster;
+    private final Seeds seeds;
+    private final PacketReader reader;
+    private final KeyRing keys;
+    private final PacketCipher cipher; // synchronize on the cipher to use it
+    private final SecureRandom random = new SecureRandom();
+
+    /**
+     * Creates a client that uses only the cluster name, the keys and the seeds of the
+     * configuration.
+     *
+     * <p>The keys may be read-only keys, which start with {@code read-}. The command {@code gossip
+     * read-only-key} prints them. If a node does not accept a key, the client tries the next one.
+     *
+     * @throws IllegalArgumentException if a key or a seed is invalid, or if only some of the keys
+     *     are read-only
+     */
+    public NodeClient(NodeConfig config) {
+        cluster = config.cluster();
+        seeds = Seeds.parse(config.seeds());
+        reader = new PacketReader(cluster);
+        keys = new KeySource(config).readForClient();
+        cipher = new PacketCipher(cluster, keys, random);
+    }
+
+    /**
+     * Thrown if the contacted node uses a different encryption key or cluster name than this
+     * client.
+     */
+    public static final class WrongKeyException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private WrongKeyException() {
+            super(
+                    "the node uses another key or cluster name. Set the same security.key and"
+                            + " cluster here");
+        }
+    }
+
+    /**
+     * Thrown if the answer comes from a different node than the one that was queried. The message
+     * names both nodes.
+     */
+    public static final class WrongNodeException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private WrongNodeException(Address asked, Address answering) {
+            super(
+                    "Asked "
+                            + asked
+                            + ", but the node "
+                            + answering
+                            + " answered. Use the address that a node advertises, and check what forwards this port");
+        }
+    }
+
+    /**
+     * Thrown if this client and the contacted node have no version of the wire protocol in common.
+     * The message lists the versions that each supports, and says which side to upgrade.
+     */
+    public static final class VersionConflictException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private VersionConflictException(Address node, WireVersions theirs) {
+            super(
+                    "Cannot read the node at "
+                            + node
+                            + ": "
+                            + WireVersions.CURRENT.explainConflict(theirs, "this client"));
+        }
+    }
+
+    /** Returns the services of the cluster, as known to the first seed that answers. */
+    public Catalog catalog() throws IOException {
+        IOException failure = new IOException("the seeds lead to no address");
+        boolean isReasonKnown = false;
+        for (Address seed : seeds.resolve()) {
+            try {
+                return MemberCatalog.of(membersOfSeed(seed));
+            } catch (VersionConflictException | WrongKeyException e) {
+                failure = e;
+                isReasonKnown = true;
+            } catch (IOException e) {
+                if (!isReasonKnown) {
+                    failure = new IOException("no answer from " + seed + ": " + e.getMessage(), e);
+                }
+            }
+        }
+        throw failure;
+    }
+
+    /**
+     * Returns all members that a node knows, the node itself first. Instances that are invalid, or
+     * whose host is unusable from this machine (such as another machine's loopback address), are
+     * omitted.
+     *
+     * @param node the address that the node advertises
+     */
+    public List<Member> members(Address node) throws IOException {
+        return members(askMember(node, new Message.ViewRequest()));
+    }
+
+    /**
+     * Returns the same as {@link #members(Address)}, but accepts the answer of any node of the
+     * cluster. A seed may be a load balancer or a forwarded port.
+     */
+    public List<Member> membersOfSeed(Address seed) throws IOException {
+        return members(ask(seed, new Message.ViewRequest()));
+    }
+
+    private List<Member> members(Answer answer) throws IOException {
+        List<Rumor> rumors = new ArrayList<>();
+        int parts = 0;
+
+        for (Packet part : answer.parts()) {
+            boolean isNext = part.message() instanceof Message.View view && view.part() == parts++;
+            if (!isNext && !(part.message() instanceof Message.Unknown)) {
+                throw unexpected(part);
+            }
+            rumors.addAll(part.rumors());
+        }
+        return members(rumors, answer.here());
+    }
+
+    /**
+     * Asks a node for the status of each member and the times of its latest traffic with it. The
+     * members' histories are not included.
+     */
+    public List<MemberDetails> details(Address node) throws IOException {
+        return askForDetails(node, null);
+    }
+
+    /**
+     * Asks a node for one member's status, traffic times and history. Returns empty if the node
+     * does not know the member.
+     */
+    public Optional<MemberDetails> details(Address node, Address member) throws IOException {
+        return askForDetails(node, member).stream().findFirst();
+    }
+
+    /**
+     * Returns the instances that a node has seen stop, crash or deregister in the last hour, oldest
+     * first, without their metadata. The times are those of the node's clock.
+     */
+    public List<EndedInstance> endedInstances(Address node) throws IOException {
+        Packet answer = askMember(node, new Message.EndedRequest()).last();
+        if (answer.message() instanceof Message.Ended ended) {
+            return List.copyOf(ended.instances());
+        }
+        throw unexpected(answer);
+    }
+
+    private List<MemberDetails> askForDetails(Address node, @Nullable Address member)
+            throws IOException {
+        Packet answer = askMember(node, new Message.DetailsRequest(member)).last();
+        if (answer.message() instanceof Message.Details details) {
+            return details.members();
+        }
+        throw unexpected(answer);
+    }
+
+    /** Sends a request, and checks that the answer comes from the node that was asked. */
+    private Answer askMember(Address node, Message request) throws IOException {
+        Answer answer = ask(node, request);
+        Address answering = answer.last().sender().address();
+        if (!answering.equals(node)) {
+            throw new WrongNodeException(node, answering);
+        }
+        return answer;
+    }
+
+    /** Sends a request with one key after the other, until the node accepts one. */
+    private Answer ask(Address node, Message request) throws IOException {
+        for (EncryptionKey key : keys.keys()) {
+            // Send the request unencrypted only if "plain" is the first configured key. If it were
+            // a fallback, an attacker could force plain text by forging "wrong key" replies.
+            if (key != EncryptionKey.PLAIN || key == keys.first()) {
+                try {
+                    return ask(node, request, key);
+                } catch (WrongKeyException e) {
+                    // try the next key
+                }
+            }
+        }
+        throw new WrongKeyException();
+    }
+
+    /** Sends a request and returns all parts of the answer. */
+    private Answer ask(Address node, Message request, EncryptionKey key) throws IOException {
+        try (Socket socket = new Socket()) {
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.connect(new InetSocketAddress(node.inet(), node.port()), TIMEOUT_MILLIS);
+            // Put a random number into this client's node id. The answer must echo that number, so
+            // an attacker cannot replay an answer that was recorded earlier.
+            long generation = random.nextLong(1, NodeId.MAX_GENERATION);
+            Address here = Address.of(socket.getLocalAddress(), socket.getLocalPort());
+            send(socket, new NodeId(here, generation), request, key);
+            List<Packet> parts = new ArrayList<>();
+            Packet part;
+            do {
+                part = readPacket(socket, node);
+                parts.add(part);
+                boolean isFromOneNode = part.sender().equals(parts.get(0).sender());
+                if (part.targetGeneration() != generation || !isFromOneNode) {
+                    throw unexpected(part);
+                }
+                checkVersion(part);
+            } while (part.message() instanceof Message.Unknown
+                    || part.message() instanceof Message.View view && !view.isLast());
+            return new Answer(here, parts);
+        } catch (EOFException e) {
+            String limit = key.isReadOnly() ? ", or it gets too many read-only queries" : "";
+            throw new IOException("it is no node of cluster '" + cluster + "'" + limit, e);
+        }
+    }
+
+    private void send(Socket socket, NodeId self, Message message, EncryptionKey key)
+            throws IOException {
+        PacketWriter writer = new PacketWriter(cluster, WireFormat.MAX_TCP_BYTES);
+        writer.begin(self, WireFormat.ANY_GENERATION, message);
+        ByteBuffer request;
+        synchronized (cipher) {
+            cipher.setKeys(keys.startingWith(key));
+            request = cipher.encrypt(TransportKind.TCP, writer.finish());
+        }
+        socket.getOutputStream().write(Frame.QUERY.wrap(request).array());
+    }
+
+    private Packet readPacket(Socket socket, Address from) throws IOException {
+        long deadlineNanos = System.nanoTime() + PACKET_TIMEOUT_NANOS;
+        ByteBuffer header = read(socket, 2 * Integer.BYTES, deadlineNanos);
+        int preamble = header.getInt();
+        int length = header.getInt();
+        if (Frame.of(preamble) != Frame.PACKET || length < 0 || length > Frame.MAX_BYTES) {
+            throw new IOException("it is no gossip node");
+        }
+        ByteBuffer packet = read(socket, length, deadlineNanos);
+        if (PacketCipher.isRefusal(packet)) {
+            throw new WrongKeyException();
+        }
+        try {
+            synchronized (cipher) {
+                packet = cipher.decrypt(TransportKind.TCP, packet);
+            }
+            return reader.read(TransportKind.TCP, from, packet);
+        } catch (InvalidPacketException e) {
+            throw new IOException("invalid answer: " + e.reason(), e);
+        }
+    }
+
+    private static void checkVersion(Packet part) throws IOException {
+        WireVersions theirs = part.header().spoken();
+        if (WireVersions.CURRENT.highestCommon(theirs) == WireVersions.NONE) {
+            throw new VersionConflictException(part.from(), theirs);
+        }
+        if (!WireVersions.CURRENT.contains(part.header().version())) {
+            throw new IOException("it does not know this request");
+        }
+    }
+
+    private static ByteBuffer read(Socket socket, int length, long deadlineNanos)
+            throws IOException {
+        byte[] bytes = new byte[length];
+        for (int at = 0; at < length; ) {
+            if (System.nanoTime() - deadlineNanos > 0) {
+                throw new SocketTimeoutException("the answer arrives too slowly");
+            }
+            int count = socket.getInputStream().read(bytes, at, length - at);
+            if (count < 0) {
+                throw new EOFException();
+            }
+            at += count;
+        }
+        return ByteBuffer.wrap(bytes);
+    }
+
+    private static IOException unexpected(Packet packet) {
+        return new IOException("unexpected answer: " + TextSanitizer.of(packet.message()));
+    }
+
+    private List<Member> members(List<Rumor> rumors, Address here) {
+        Map<NodeId, NodeMetadata> metadata = new HashMap<>();
+        for (Rumor rumor : rumors) {
+            if (rumor instanceof Rumor.Metadata m) {
+                NodeMetadata decoded = ReceivedMetadata.read(m, here, reason -> {});
+                if (decoded != null) {
+                    metadata.put(m.about(), decoded);
+                }
+            }
+        }
+        return rumors.stream()
+                .filter(Rumor.StatusRumor.class::isInstance)
+                .map(Rumor.StatusRumor.class::cast)
+                .map(status -> member(status, metadata.get(status.about())))
+                .toList();
+    }
+
+    /**
+     * Builds a {@link Member} from the status and metadata in a node's answer. The answer does not
+     * say whether a member is flapping, or may still be running although declared dead, so both
+     * flags are false.
+     */
+    private static Member member(Rumor.StatusRumor rumor, @Nullable NodeMetadata metadata) {
+        return new Member(
+                rumor.about(),
+                rumor.status(),
+                rumor.incarnation(),
+                Optional.ofNullable(metadata),
+                false,
+                rumor.status() == MemberStatus.SUSPECT,
+                false);
+    }
+
+    /**
+     * A node's response to one request.
+     *
+     * @param here the local address of the socket that received the response
+     * @param parts the packets of the response, in order
+     */
+    private record Answer(Address here, List<Packet> parts) {
+        Packet last() {
+            return parts.get(parts.size() - 1);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Queries nodes over TCP without joining their cluster. */
+@NullMarked
+package io.gossipdiscovery.internal.client;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,89 @@
+package io.gossipdiscovery.internal.common;
+
+import org.slf4j.Logger;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.function.Function;
+
+/**
+ * Reads a file of keys, tokens or certificates. Error messages omit both the contents and the name
+ * of the file, because a user may have configured the secret itself as the file name by mistake.
+ * All methods block. Not thread-safe.
+ */
+public final class SecretFile {
+
+    private static final Logger log = BackgroundLog.getLogger(SecretFile.class);
+
+    /** The maximum size of a file in bytes. A larger one is an error. */
+    private static final int MAX_BYTES = 1 << 20;
+
+    private final String name;
+    private final String description;
+    private final Function<String, IllegalArgumentException> error;
+    private boolean hasWarned;
+
+    /**
+     * Creates a reader for one file.
+     *
+     * @param description how error messages refer to the file, including the setting that
+     *     configures it
+     * @param error creates the exception to throw from an error message
+     */
+    public SecretFile(
+            String name, String description, Function<String, IllegalArgumentException> error) {
+        this.name = name;
+        this.description = description;
+        this.error = error;
+    }
+
+    /**
+     * Returns the present contents.
+     *
+     * @throws IllegalArgumentException if the file cannot be read or is too large
+     */
+    public String read() {
+        try (InputStream in = Files.newInputStream(Path.of(name))) {
+            byte[] bytes = in.readNBytes(MAX_BYTES);
+            if (in.read() >= 0) {
+                throw error.apply(
+                        "Cannot read "
+                                + description
+                                + ", because it has more than 1 MiB. Correct its name.");
+            }
+            return new String(bytes, StandardCharsets.UTF_8);
+        } catch (IOException | InvalidPathException e) {
+            throw error.apply(
+                    "Cannot read %s (%s). Create it, or correct its name."
+                            .formatted(description, e.getClass().getSimpleName()));
+        }
+    }
+
+    /**
+     * Does the same as {@link #read}, and warns once if all users of the machine may read the file.
+     */
+    public String readPrivate() {
+        String contents = read();
+        if (!hasWarned && isReadableByAll()) {
+            hasWarned = true;
+            log.warn(
+                    "All users of this machine may read {}. Use chmod o-r, or defaultMode on Kubernetes",
+                    error.apply(description).getMessage());
+        }
+        return contents;
+    }
+
+    private boolean isReadableByAll() {
+        try {
+            return Files.getPosixFilePermissions(Path.of(name))
+                    .contains(PosixFilePermission.OTHERS_READ);
+        } catch (IOException | UnsupportedOperationException e) {
+            return false;
+        }
+    }
+}

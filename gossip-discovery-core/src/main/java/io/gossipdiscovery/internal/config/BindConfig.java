@@ -1,0 +1,94 @@
+package io.gossipdiscovery.internal.config;
+
+import io.gossipdiscovery.model.Address;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+
+/**
+ * Where a node listens, and where others find it.
+ *
+ * <p>The {@code with} methods describe each value. If one is not allowed, they throw an {@link
+ * IllegalArgumentException} that names the setting.
+ */
+public record BindConfig(
+        String address, int firstPort, int lastPort, String advertisedAddress, int advertisedPort) {
+
+    public BindConfig {
+        if (address == null || address.isBlank()) {
+            throw new IllegalArgumentException("bind.address must not be empty");
+        }
+        SettingChecks.checkBetween("bind.port", firstPort, 0, 65535);
+        SettingChecks.checkBetween("the last bind.port", lastPort, firstPort, 65535);
+        SettingChecks.checkBetween("advertise.port", advertisedPort, 0, 65535);
+        Objects.requireNonNull(advertisedAddress, "advertise.address");
+    }
+
+    /**
+     * Sets the IP address to listen on. With a wildcard, the node listens on IPv4 and IPv6. Default
+     * 127.0.0.1.
+     */
+    public BindConfig withAddress(String address) {
+        return new BindConfig(address, firstPort, lastPort, advertisedAddress, advertisedPort);
+    }
+
+    /**
+     * Sets the IP address at which other nodes reach this node. By default it is empty, and the
+     * node advertises the address that it listens on.
+     *
+     * <p>If the node listens on a wildcard address, it defaults to the local address from which it
+     * reaches its seeds. It may switch to a better address until it has found its first peer.
+     * Instances that used the old address as their host then get the new one.
+     */
+    public BindConfig withAdvertisedAddress(String advertisedAddress) {
+        return new BindConfig(address, firstPort, lastPort, advertisedAddress, advertisedPort);
+    }
+
+    /**
+     * Sets the port that other nodes use. Default 0, which means the port that the node listens on.
+     */
+    public BindConfig withAdvertisedPort(int advertisedPort) {
+        return new BindConfig(address, firstPort, lastPort, advertisedAddress, advertisedPort);
+    }
+
+    /**
+     * Sets the range of ports, for UDP and TCP alike. The node takes the first free one. Default 0
+     * to 0, which takes any free port.
+     */
+    public BindConfig withPorts(int first, int last) {
+        return new BindConfig(address, first, last, advertisedAddress, advertisedPort);
+    }
+
+    /**
+     * Returns whether only this machine can reach the node.
+     *
+     * @throws IllegalArgumentException if one of the addresses is not an IP address
+     */
+    public boolean isLoopback() {
+        return Address.of(address, 1).isLoopback()
+                && (advertisedAddress.isBlank() || Address.of(advertisedAddress, 1).isLoopback());
+    }
+
+    /** Returns the settings as text, keyed by names such as {@code bind.address}. */
+    SortedMap<String, String> toMap() {
+        return SettingChecks.toMap(
+                "bind",
+                Map.of(
+                        "address",
+                        address,
+                        "first-port",
+                        firstPort,
+                        "last-port",
+                        lastPort,
+                        "advertised-address",
+                        advertisedAddress,
+                        "advertised-port",
+                        advertisedPort));
+    }
+
+    @Override
+    public String toString() {
+        return toMap().toString();
+    }
+}

@@ -1,5 +1,0 @@
-/** Diagnostic history of the cluster and its members. The protocol does not read it. */
-@NullMarked
-package io.gossipdiscovery.internal.history;
-
-import org.jspecify.annotations.NullMarked;

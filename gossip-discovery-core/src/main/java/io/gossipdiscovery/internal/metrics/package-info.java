@@ -1,5 +1,0 @@
-/** Counts packets and protocol events. */
-@NullMarked
-package io.gossipdiscovery.internal.metrics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,103 @@
+package io.gossipdiscovery.internal.node;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.transport.EventLoopThread;
+import io.gossipdiscovery.internal.transport.TcpProbe;
+import io.gossipdiscovery.internal.transport.Transport;
+import io.gossipdiscovery.model.Address;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Connects nodes of one JVM without sockets. Packets arrive in order, and none is lost except
+ * between the two sides of a {@linkplain #partition partition}. As on a real network, connections
+ * to a closed port are refused, and nodes notice when a node with an open connection closes.
+ *
+ * <p>Networks are separate: the same address can be used in each. Port 0 takes the next free port
+ * from {@link #FIRST_PORT}. Thread-safe.
+ */
+public final class MemoryNetwork implements NodeStarter {
+    /** Port of the first node that binds port 0. */
+    public static final int FIRST_PORT = 7946;
+
+    private static final int LAST_PORT = 65535;
+
+    private final Map<Address, MemoryTransport> bound = new HashMap<>();
+    private Set<Address> cutOff = Set.of();
+
+    @Override
+    public GossipDiscovery start(NodeConfig config, SeedSource seeds) {
+        return RunningNode.start(config, seeds, new InMemory());
+    }
+
+    /**
+     * The network as a node sees it. Application ports are not simulated, so a port check succeeds
+     * as long as the instance's node is running.
+     */
+    private final class InMemory implements Network {
+        @Override
+        public Transport bind(EventLoopThread loop, InetAddress ip, int port) throws IOException {
+            return MemoryNetwork.this.bind(loop, ip, port);
+        }
+
+        @Override
+        public TcpProbe.Result probe(CatalogEntry entry, Duration timeout) {
+            return entry.isHeld() || at(entry.node().address()).isPresent()
+                    ? TcpProbe.Result.ACCEPTED
+                    : TcpProbe.Result.REFUSED;
+        }
+    }
+
+    /**
+     * Binds a transport to an address of this network. Throws if the port is in use or the address
+     * is a wildcard.
+     */
+    private synchronized Transport bind(EventLoopThread loop, InetAddress ip, int port)
+            throws IOException {
+        Address wanted = Address.of(ip, port != 0 ? port : FIRST_PORT);
+        if (wanted.isWildcard()) {
+            throw new IOException("An in-memory network has no wildcard address");
+        }
+        while (bound.containsKey(wanted)) {
+            if (port != 0 || wanted.port() == LAST_PORT) {
+                throw new IOException(wanted + " is already in use in this in-memory network");
+            }
+            wanted = wanted.withPort(wanted.port() + 1);
+        }
+        MemoryTransport transport = new MemoryTransport(this, wanted, loop, loop.counters());
+        bound.put(wanted, transport);
+        return transport;
+    }
+
+    /** Drops packets between these addresses and all others. Replaces an earlier partition. */
+    public synchronized void partition(Set<Address> oneSide) {
+        cutOff = Set.copyOf(oneSide);
+    }
+
+    /** Ends the partition. */
+    public void heal() {
+        partition(Set.of());
+    }
+
+    /** Returns whether both addresses are on the same side of the partition. */
+    public synchronized boolean isOpen(Address from, Address to) {
+        return cutOff.contains(from) == cutOff.contains(to);
+    }
+
+    synchronized Optional<MemoryTransport> at(Address address) {
+        return Optional.ofNullable(bound.get(address));
+    }
+
+    synchronized void unbind(Address address) {
+        bound.remove(address);
+    }
+}

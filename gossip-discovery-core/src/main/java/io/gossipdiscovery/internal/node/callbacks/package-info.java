@@ -1,0 +1,5 @@
+/** Bounded queues that run application callbacks on dedicated threads. */
+@NullMarked
+package io.gossipdiscovery.internal.node.callbacks;
+
+import org.jspecify.annotations.NullMarked;

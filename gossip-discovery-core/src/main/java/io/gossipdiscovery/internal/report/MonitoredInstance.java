@@ -1,0 +1,141 @@
+package io.gossipdiscovery.internal.report;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A service instance that monitoring tools should check. This includes instances that have crashed,
+ * because no check would fail and no alert would fire if they simply disappeared from the list.
+ *
+ * @param node the node that announces the instance
+ * @param instance the instance as it was last announced
+ * @param nodeStatus DEAD after a crash, SUSPECT if the node does not reply, otherwise ALIVE
+ * @param isHeld whether the node announces the instance on behalf of another process
+ */
+public record MonitoredInstance(
+        NodeId node, Instance instance, MemberStatus nodeStatus, boolean isHeld) {
+    /**
+     * How long a crashed instance stays listed for monitoring. There is one exception: if a service
+     * has no running instance left, the instance that crashed last stays listed for as long as this
+     * node remembers the crash.
+     */
+    static final Duration AFTER_CRASH = Duration.ofMinutes(15);
+
+    /**
+     * Returns the running instances of this site that have a port, and then the crashed ones. Does
+     * no I/O.
+     */
+    public static List<MonitoredInstance> list(GossipDiscovery node, Instant now) {
+        // A member that crashes or returns moves between the member list and the list of stopped
+        // instances. Read the latter both before and after the members, so that a concurrent move
+        // cannot hide an instance from both lists.
+        List<EndedInstance> ended = new ArrayList<>(NodeAccess.inspect(node).endedInstances());
+        List<Member> members = node.members();
+        Catalog catalog = node.catalog();
+        ended.addAll(NodeAccess.inspect(node).endedInstances());
+        return list(members, catalog, ended, now);
+    }
+
+    /**
+     * Returns the instances to monitor: the running ones from {@code members} and {@code catalog},
+     * followed by the crashed ones from {@code ended}, which must be sorted oldest first.
+     */
+    static List<MonitoredInstance> list(
+            List<Member> members, Catalog catalog, List<EndedInstance> ended, Instant now) {
+        List<MonitoredInstance> all = running(members, catalog);
+        Map<String, EndedInstance> lastAtAddress = new LinkedHashMap<>();
+        Map<String, Instant> lastOfService = new HashMap<>();
+        for (EndedInstance it : ended) {
+            lastAtAddress.put(address(it.instance()), it);
+            lastOfService.put(it.instance().key().service(), it.at());
+        }
+        for (MonitoredInstance it : all) {
+            lastAtAddress.remove(address(it.instance));
+            if (it.instance.status() != InstanceStatus.STARTING) {
+                lastOfService.remove(it.instance.key().service());
+            }
+        }
+        for (EndedInstance it : lastAtAddress.values()) {
+            boolean isLast = it.at().equals(lastOfService.get(it.instance().key().service()));
+            if (it.isCrash() && (isLast || it.at().isAfter(now.minus(AFTER_CRASH)))) {
+                all.add(new MonitoredInstance(it.node(), it.instance(), MemberStatus.DEAD, false));
+            }
+        }
+        all.removeIf(it -> it.instance.port() == 0);
+        return all;
+    }
+
+    private static List<MonitoredInstance> running(List<Member> members, Catalog catalog) {
+        List<MonitoredInstance> all = new ArrayList<>();
+        for (Member member : members) {
+            if (member.status().isLive()) {
+                MemberStatus status =
+                        member.isUnresponsive() ? MemberStatus.SUSPECT : MemberStatus.ALIVE;
+                member.instances()
+                        .forEach(
+                                it ->
+                                        all.add(
+                                                new MonitoredInstance(
+                                                        member.id(), it, status, false)));
+            }
+        }
+        for (String service : catalog.services()) {
+            for (CatalogEntry it : catalog.all(service)) {
+                if (it.isHeld() && it.site().isEmpty()) {
+                    all.add(new MonitoredInstance(it.node(), it.instance(), it.status(), true));
+                }
+            }
+        }
+        return all;
+    }
+
+    /**
+     * Returns whether the instance's metadata has a {@code management.port} for Spring Boot
+     * Actuator.
+     */
+    boolean hasActuator() {
+        return instance.metadata().containsKey(PrometheusTargets.PORT);
+    }
+
+    /**
+     * Returns whether monitoring can expect the instance to serve HTTP. This is false for an
+     * external process without a management port, which might be a database, for example.
+     */
+    public boolean isCheckable() {
+        return !isHeld || hasActuator();
+    }
+
+    /** Returns whether the instance has stopped without a graceful shutdown. */
+    public boolean hasCrashed() {
+        return nodeStatus == MemberStatus.DEAD;
+    }
+
+    /** Returns DEAD, SUSPECT, or the status that the instance has announced. */
+    public String status() {
+        return nodeStatus == MemberStatus.ALIVE ? instance.status().name() : nodeStatus.name();
+    }
+
+    /**
+     * Returns the address of an instance including its path, because applications in one servlet
+     * container share a host and port.
+     */
+    private static String address(Instance instance) {
+        String path = instance.metadata().get(PrometheusTargets.PATH);
+        return instance.host() + " " + instance.port() + " " + path;
+    }
+}

@@ -1,0 +1,262 @@
+package io.gossipdiscovery.internal.report;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.diagnostics.Diagnostics;
+import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.common.TextSanitizer;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeProblem;
+import io.gossipdiscovery.model.ProblemKind;
+import io.gossipdiscovery.model.ServiceName;
+import io.gossipdiscovery.model.SiteLink;
+import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.routing.Caller;
+import io.gossipdiscovery.routing.Router;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Computes the list of current problems, which is shown in the log, the cluster page, the health
+ * indicator, the metrics and the command line. A running node has a tracker of its own, see {@link
+ * Diagnostics#problems}.
+ *
+ * <p>Restarts and rolling updates pass through states that look like a problem for a moment. So a
+ * problem is listed only after it has lasted for 10 seconds, and stays listed until it has been
+ * gone for 10 seconds. Failing calls and blocked TCP are listed at once, because finding them
+ * already takes longer than that.
+ *
+ * <p>This class does no I/O, and has no clock or thread. Thread-safe.
+ */
+public final class ProblemTracker {
+
+    private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final Comparator<Problem> WORST_FIRST =
+            Comparator.comparing((Problem it) -> !it.affectsCalls())
+                    .thenComparing(Problem::kind)
+                    .thenComparing(Problem::subject);
+
+    private final Router router = Router.create();
+    private final List<Called> callers = new CopyOnWriteArrayList<>();
+    private final Map<Key, Tracked> tracked = new HashMap<>();
+    private long updatedNanos;
+
+    private record Called(String service, Caller<?> caller) {}
+
+    private record Key(ProblemKind kind, String subject) {}
+
+    /** A recently detected problem, and whether it has lasted long enough to be reported. */
+    private static final class Tracked {
+        Problem latest;
+        boolean isListed;
+
+        /**
+         * A debounce counter that grows with the time for which the problem is present, and shrinks
+         * with the time for which it is absent. The problem is reported once this reaches {@link
+         * #SETTLE_NANOS}, and dropped when it falls to zero.
+         */
+        long weightNanos;
+
+        Tracked(Problem first) {
+            latest = first;
+        }
+    }
+
+    /** Creates a tracker that knows no problem and no caller yet. */
+    public ProblemTracker() {}
+
+    /**
+     * Returns the cluster's current problems, the most severe first. Unlike {@link #update}, this
+     * also reports problems that have only just appeared. It is meant for tools that look only
+     * once, such as the command line.
+     */
+    public static List<Problem> snapshot(Catalog catalog, List<Member> members) {
+        return new ProblemTracker().find(catalog, members, 0).stream().sorted(WORST_FIRST).toList();
+    }
+
+    /**
+     * Watches the calls to a service until the subscription is closed. A service may have several
+     * callers, which are judged separately.
+     */
+    public Subscription addCaller(String service, Caller<?> caller) {
+        Called called = new Called(service, caller);
+        callers.add(called);
+        return () -> callers.remove(called);
+    }
+
+    /**
+     * Re-evaluates the cluster's state and returns the current problems. Those that affect calls
+     * come first, and each group is sorted by {@link ProblemKind}. Call this about once a second.
+     *
+     * @param nowNanos the current time on the clock that the registered {@link Caller}s use
+     */
+    public synchronized List<Problem> update(Catalog catalog, List<Member> members, long nowNanos) {
+        long elapsedNanos = nowNanos - updatedNanos;
+        updatedNanos = nowNanos;
+        Map<Key, Problem> found = new HashMap<>();
+        find(catalog, members, nowNanos)
+                .forEach(it -> found.putIfAbsent(new Key(it.kind(), it.subject()), it));
+        tracked.forEach(
+                (key, it) ->
+                        it.weightNanos += found.containsKey(key) ? elapsedNanos : -elapsedNanos);
+        tracked.entrySet()
+                .removeIf(it -> it.getValue().weightNanos <= 0 && !found.containsKey(it.getKey()));
+        found.forEach(
+                (key, problem) -> {
+                    Tracked it = tracked.computeIfAbsent(key, any -> new Tracked(problem));
+                    it.latest = problem;
+                    if (it.weightNanos >= SETTLE_NANOS
+                            || key.kind == ProblemKind.CALLS_FAIL
+                            || key.kind == ProblemKind.TCP_BLOCKED) {
+                        it.weightNanos = SETTLE_NANOS;
+                        it.isListed = true;
+                    }
+                });
+        return tracked.values().stream()
+                .filter(it -> it.isListed)
+                .map(it -> it.latest)
+                .sorted(WORST_FIRST)
+                .toList();
+    }
+
+    private List<Problem> find(Catalog catalog, List<Member> members, long nowNanos) {
+        List<Problem> found = new ArrayList<>();
+        Set<String> active = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        for (Called it : callers) {
+            if (it.caller.isFailing(nowNanos)) {
+                found.add(failingCalls(catalog, it.service));
+            }
+            if (it.caller.isActive(nowNanos)) {
+                active.add(it.service);
+            }
+        }
+        for (String service : catalog.services()) {
+            if (hasOnlyLastResorts(catalog, service)) {
+                found.add(lastResort(service, active.contains(service)));
+            }
+        }
+        for (Site site : catalog.sites()) {
+            impaired(site, catalog, active).ifPresent(found::add);
+        }
+        for (Member member : members) {
+            if (member.status().isLive()) {
+                member.problems().forEach(it -> found.add(announced(member, it)));
+            }
+        }
+        return found;
+    }
+
+    private Problem failingCalls(Catalog catalog, String service) {
+        // Sanitize the name, because a gateway may have taken it from an untrusted request.
+        String name = TextSanitizer.of(service);
+        return new Problem(
+                ProblemKind.CALLS_FAIL,
+                name,
+                true,
+                "Most calls to " + name + " fail.",
+                router.route(catalog, service).entries().isEmpty()
+                        ? "This node knows no instance of it that accepts calls."
+                        : "They end with a server error, a timeout or a failed connection.");
+    }
+
+    /**
+     * Returns whether all calls to a service go to instances that may have stopped, because they
+     * are suspect, dead or no longer announced by any node. Returns false for a service in another
+     * site, such as {@code orders--west}, because that case is reported as a problem of the site.
+     */
+    private boolean hasOnlyLastResorts(Catalog catalog, String service) {
+        // One healthy instance settles the question. Routing every service after each change
+        // would slow down the start of a large cluster.
+        if (catalog.all(service).stream().anyMatch(ProblemTracker::isHealthy)) {
+            return false;
+        }
+        List<CatalogEntry> called = router.route(catalog, service).entries();
+        return !called.isEmpty()
+                && called.stream().allMatch(ProblemTracker::mayHaveStopped)
+                && called.stream()
+                        .anyMatch(
+                                it ->
+                                        it.site().isEmpty()
+                                                || ServiceName.parse(service).site().isEmpty());
+    }
+
+    private static boolean isHealthy(CatalogEntry entry) {
+        return !mayHaveStopped(entry)
+                && entry.isUp()
+                && !entry.isFlapping()
+                && entry.instance().port() != 0;
+    }
+
+    private static boolean mayHaveStopped(CatalogEntry entry) {
+        return entry.status() != MemberStatus.ALIVE || entry.isOrphan();
+    }
+
+    private static Problem lastResort(String service, boolean isCalled) {
+        return new Problem(
+                ProblemKind.LAST_RESORT,
+                service,
+                isCalled,
+                "No instance of " + service + " is confirmed to be running.",
+                "Calls go to the last known ones, as a last resort.");
+    }
+
+    /**
+     * Returns a problem if the link to another site is down or degraded. The problem is marked as
+     * affecting calls if one of the recently called services in {@code active} is routed to that
+     * site.
+     */
+    private Optional<Problem> impaired(Site site, Catalog catalog, Set<String> active) {
+        boolean isLinked =
+                site.state() == SiteLink.State.LINKED || site.state() == SiteLink.State.EXPORT_ONLY;
+        if (isLinked && site.problems().isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isCalled =
+                active.stream()
+                        .flatMap(service -> router.route(catalog, service).entries().stream())
+                        .anyMatch(it -> it.site().equals(Optional.of(site.name())));
+        String state = isLinked ? "not fully usable" : site.state().name().toLowerCase(Locale.ROOT);
+        return Optional.of(
+                new Problem(
+                        ProblemKind.SITE_IMPAIRED,
+                        site.name(),
+                        isCalled,
+                        "Site " + site.name() + " is " + state + ".",
+                        site.problems().isEmpty()
+                                ? "No link node has had an answer from it."
+                                : "Reason: " + String.join("; ", site.problems()) + "."));
+    }
+
+    private static Problem announced(Member member, NodeProblem problem) {
+        String subject = member.id().address().toString();
+        if (problem.kind() == ProblemKind.TCP_BLOCKED) {
+            // The member that reports this may be healthy. Its text names the affected node.
+            String advice =
+                    "Large events and metadata do not arrive. Check firewalls, proxies and the MTU.";
+            return new Problem(problem.kind(), subject, false, problem.detail(), advice);
+        }
+        String summary =
+                switch (problem.kind()) {
+                    case BRIDGE_SELF_PRESERVATION ->
+                            "The bridge %s keeps instances that may have ended.";
+                    case BRIDGE_FULL -> "The bridge %s is full.";
+                    case BRIDGE_OPEN -> "The bridge %s is open to everybody.";
+                    default -> "The node %s has a problem.";
+                };
+        return new Problem(
+                problem.kind(), subject, false, summary.formatted(member.name()), problem.detail());
+    }
+}

@@ -1,0 +1,111 @@
+package io.gossipdiscovery.internal.report;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.node.Instances;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.NodeId;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Lists the instances in the format of Prometheus' HTTP service discovery ({@code
+ * http_sd_configs}).
+ */
+public final class PrometheusTargets {
+    static final String PORT = "management.port";
+    static final String PATH = "management.context-path";
+    private static final String SCHEME = "management.scheme";
+
+    /**
+     * The prefix of meta labels. Prometheus drops them after relabeling, so changing their values
+     * does not start a new time series.
+     */
+    private static final String META = "__meta_gossip_";
+
+    /**
+     * Matches characters that are illegal in a label name. A single one makes Prometheus reject the
+     * whole target list.
+     */
+    private static final Pattern NOT_IN_LABEL_NAME = Pattern.compile("[^a-zA-Z0-9_]");
+
+    private PrometheusTargets() {}
+
+    /** Returns the target groups, each with one target. */
+    public static List<Map<String, Object>> of(GossipDiscovery node) {
+        return of(MonitoredInstance.list(node, Instant.now()));
+    }
+
+    static List<Map<String, Object>> of(List<MonitoredInstance> all) {
+        Set<NodeId> withActuator = new HashSet<>();
+        all.stream()
+                .filter(it -> it.hasActuator() && !it.isHeld())
+                .forEach(it -> withActuator.add(it.node()));
+        Set<String> urls = new HashSet<>();
+        List<Map<String, Object>> groups = new ArrayList<>();
+        for (MonitoredInstance it : all) {
+            // If one instance of a process has an actuator, skip its instances that have none, such
+            // as a gRPC server. The actuator already serves the metrics of the whole process.
+            boolean hasMetrics =
+                    it.hasActuator() || it.isCheckable() && !withActuator.contains(it.node());
+            String address = address(it.instance());
+            boolean isSwitchedOff = "-1".equals(it.instance().metadata().get(PORT));
+            // List each URL only once. An instance that was registered from outside, such as by a
+            // Eureka client, counts as a duplicate only within its own service. Otherwise, the
+            // client could hide another service's target by registering the same address.
+            String owner = it.isHeld() ? it.instance().service() : "";
+            if (hasMetrics
+                    && !isSwitchedOff
+                    && urls.add(owner + " " + address + " " + it.instance().metadata().get(PATH))) {
+                groups.add(Map.of("targets", List.of(address), "labels", labels(it)));
+            }
+        }
+        return groups;
+    }
+
+    private static String address(Instance instance) {
+        Map<String, String> metadata = instance.metadata();
+        String host = metadata.getOrDefault(Instance.MANAGEMENT_ADDRESS, instance.host());
+        String port = metadata.getOrDefault(PORT, Integer.toString(instance.port()));
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
+
+    private static Map<String, String> labels(MonitoredInstance it) {
+        Instance instance = it.instance();
+        Map<String, String> metadata = instance.metadata();
+        Map<String, String> labels = new TreeMap<>();
+        String scheme = metadata.getOrDefault(SCHEME, instance.secure() ? "https" : "http");
+        // Only set the scheme for HTTPS, so that an instance cannot downgrade a scrape job that
+        // uses TLS.
+        if (scheme.equalsIgnoreCase("https")) {
+            labels.put("__scheme__", "https");
+        }
+        String path = metadata.get(PATH);
+        if (path != null) {
+            labels.put("__metrics_path__", ("/" + path + "/prometheus").replaceAll("/+", "/"));
+        }
+        labels.put("service", instance.service());
+        labels.put(META + "service", instance.service());
+        labels.put(META + "id", instance.id());
+        labels.put(META + "version", instance.version());
+        labels.put(META + "zone", metadata.getOrDefault("zone", ""));
+        labels.put(META + "status", it.status());
+        metadata.forEach(
+                (name, value) -> {
+                    if (!name.equals(Instances.EUREKA_METADATA)) {
+                        labels.put(
+                                META
+                                        + "metadata_"
+                                        + NOT_IN_LABEL_NAME.matcher(name).replaceAll("_"),
+                                value);
+                    }
+                });
+        return labels;
+    }
+}

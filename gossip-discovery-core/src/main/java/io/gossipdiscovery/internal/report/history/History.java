@@ -1,0 +1,347 @@
+package io.gossipdiscovery.internal.report.history;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.report.EndedInstance;
+import io.gossipdiscovery.internal.report.Explanation;
+import io.gossipdiscovery.internal.report.Explanation.Agreement;
+import io.gossipdiscovery.internal.report.Explanation.Step;
+import io.gossipdiscovery.internal.report.HistoryEntry;
+import io.gossipdiscovery.internal.report.HistoryEntry.Kind;
+import io.gossipdiscovery.internal.report.NodeActivity;
+import io.gossipdiscovery.internal.swim.message.DropReason;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.messaging.UserEvent;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/** Bounded diagnostic history of a node: events, member histories and statistics. Thread-safe. */
+public final class History implements SwimListener {
+    /** Maximum number of events. The oldest is dropped first. */
+    private static final int MAX_EVENTS = 500;
+
+    static final Duration REMEMBERED = Duration.ofHours(1);
+
+    /**
+     * An application event is recorded in the history at most once per event name in this interval.
+     */
+    private static final Duration PUBLISHED_INTERVAL = Duration.ofMinutes(10);
+
+    /**
+     * Maximum number of application events that the event log records in ten minutes. More would
+     * crowd out its other entries.
+     */
+    private static final int MAX_PUBLISHED = 32;
+
+    /** How long a peer's member list must differ from this node's before an event is recorded. */
+    private static final Duration DISAGREES_AFTER = Duration.ofSeconds(10);
+
+    /**
+     * For this time after a member change, differences between member lists are not recorded. They
+     * are normal until gossip has spread the change.
+     */
+    private static final Duration QUIET = Duration.ofSeconds(2);
+
+    private final InstantSource clock;
+    private final Consumer<HistoryEntry> log;
+    private final MinuteStatistics minutes;
+    private final RejectedSenders rejections = new RejectedSenders();
+    private final Map<Address, MemberHistory> members = new HashMap<>();
+    private final Deque<HistoryEntry> events = new ArrayDeque<>();
+    private final Map<String, Instant> published = new HashMap<>();
+    private final EndedInstances ended = new EndedInstances();
+
+    NodeId self;
+    int localHealth;
+
+    /** Whether this node is rejoining the cluster after a long pause. */
+    boolean isRejoining;
+
+    private long changes;
+    private boolean isIsolated;
+    private @Nullable Instant isolatedSince;
+    private @Nullable Instant lastReply;
+    private Instant lastChange = Instant.MIN;
+
+    /**
+     * Creates the history of a node that starts now.
+     *
+     * @param bytes returns the number of bytes that the node has sent and received so far
+     * @param log receives each event at once
+     */
+    public History(
+            NodeId self, InstantSource clock, LongSupplier bytes, Consumer<HistoryEntry> log) {
+        this.self = self;
+        this.clock = clock;
+        this.log = log;
+        minutes = new MinuteStatistics(System::nanoTime, bytes);
+        add(new HistoryEntry(now(), Kind.STARTED, null));
+    }
+
+    /** Returns a counter that increases when an event is added or a member's state changes. */
+    public synchronized long changes() {
+        return changes;
+    }
+
+    /** Returns the events of the last hour, the oldest first. */
+    public synchronized List<HistoryEntry> entries() {
+        Instant first = now().minus(REMEMBERED);
+        events.removeIf(event -> event.at().isBefore(first));
+        return events.stream().sorted(Comparator.comparing(HistoryEntry::at)).toList();
+    }
+
+    /**
+     * Returns the instances that stopped, crashed or were deregistered in the last hour, the oldest
+     * first.
+     */
+    public synchronized List<EndedInstance> endedInstances() {
+        return ended.list(now());
+    }
+
+    /**
+     * Records when an instance that a node announced on behalf of another process enters or leaves
+     * the catalog. Such a process is not a member, so no membership event reports that it has
+     * stopped.
+     */
+    public void catalogChanged(MemberCatalog before, MemberCatalog after) {
+        List<CatalogEntry> gone = before.heldMissingIn(after);
+        List<CatalogEntry> added = after.heldMissingIn(before);
+        if (!gone.isEmpty() || !added.isEmpty()) {
+            synchronized (this) {
+                ended.heldChanged(gone, added, now());
+            }
+        }
+    }
+
+    public synchronized void add(HistoryEntry event) {
+        events.add(event);
+        if (events.size() > MAX_EVENTS) {
+            events.remove();
+        }
+        changes++;
+        log.accept(event);
+    }
+
+    public synchronized NodeActivity activity() {
+        return new NodeActivity(lastReply, isolatedSince, minutes.list(), rejections.list(now()));
+    }
+
+    public synchronized Explanation explain(Address address) {
+        MemberHistory known = members.getOrDefault(address, new MemberHistory(this));
+        List<Step> steps = List.copyOf(known.steps);
+        return new Explanation(
+                address,
+                Optional.ofNullable(known.latest),
+                known.status,
+                known.agreement,
+                known.lastReply,
+                steps,
+                steps.isEmpty() ? 0 : countAgreeingSince(steps.get(steps.size() - 1).at()));
+    }
+
+    /** Counts the live peers whose member list matched this node's after the given time. */
+    private int countAgreeingSince(Instant time) {
+        return (int)
+                members.values().stream()
+                        .map(member -> member.agreement.lastSame())
+                        .filter(last -> last != null && last.isAfter(time))
+                        .count();
+    }
+
+    Instant now() {
+        return clock.instant();
+    }
+
+    /** Returns the name of a member, or its address if its services are not known. */
+    String name(NodeId id) {
+        Member named = named(id);
+        return named == null ? id.address().toString() : named.name();
+    }
+
+    private @Nullable Member named(NodeId id) {
+        MemberHistory member = members.get(id.address());
+        return member == null ? null : member.named;
+    }
+
+    private MemberHistory member(NodeId id) {
+        return members.computeIfAbsent(id.address(), address -> new MemberHistory(this));
+    }
+
+    @Override
+    public synchronized void memberChanged(@Nullable Member before, @Nullable Member after) {
+        changes++;
+        lastChange = now();
+        if (after != null) {
+            MemberHistory member = member(after.id());
+            member.changed(before, after, lastChange);
+            ended.changed(before, after, member.status, lastChange);
+        } else if (before != null) {
+            members.remove(before.id().address());
+        }
+    }
+
+    /** Creates an event about a member, with the current time. */
+    private HistoryEntry event(Kind kind, NodeId member) {
+        return new HistoryEntry(now(), kind, named(member));
+    }
+
+    @Override
+    public synchronized void memberSuspected(
+            Rumor.Suspect suspicion, int reporters, long remainingNanos) {
+        changes++;
+        Instant deadAt = now().plusMillis(TimeUnit.NANOSECONDS.toMillis(remainingNanos));
+        member(suspicion.about()).suspected(suspicion, reporters, deadAt);
+    }
+
+    @Override
+    public synchronized void memberDeclaredDead(Rumor.Dead dead, boolean isOurDecision) {
+        changes++;
+        member(dead.about()).declaredDead(dead);
+    }
+
+    @Override
+    public synchronized void suspicionRefuted(Rumor.StatusRumor rumor, long newIncarnation) {
+        MemberHistory own = member(self);
+        if (rumor instanceof Rumor.Suspect suspicion) {
+            own.suspected(suspicion, 1, null);
+        } else if (rumor instanceof Rumor.Dead dead) {
+            own.declaredDead(dead);
+        }
+        own.addStep(Explanation.Kind.REFUTED, "refuted that it is " + rumor.status());
+    }
+
+    @Override
+    public synchronized void generationChanged(NodeId before, NodeId after) {
+        self = after;
+    }
+
+    @Override
+    public synchronized void rejoinChanged(boolean isRejoining) {
+        this.isRejoining = isRejoining;
+        changes++;
+        ended.rejoinChanged(isRejoining, now());
+    }
+
+    @Override
+    public synchronized void localHealthChanged(int score) {
+        localHealth = score;
+        minutes.localHealthChanged(score);
+    }
+
+    @Override
+    public synchronized void packetRejected(Address from, DropReason reason) {
+        rejections.add(from, reason, now());
+    }
+
+    @Override
+    public synchronized void probeEnded(ProbeResult report) {
+        minutes.probeEnded(report);
+        MemberHistory member = members.get(report.target().address());
+        if (member != null) {
+            member.probeEnded(report);
+        }
+        if (report.isAnswered()) {
+            lastReply = now();
+            if (!isIsolated && isolatedSince != null && !suspectsMostPeers()) {
+                add(new HistoryEntry(now(), Kind.RECONNECTED, null).withStart(isolatedSince));
+                isolatedSince = null;
+            }
+        }
+    }
+
+    /**
+     * Returns whether most peers are suspect, in which case this node will probably consider itself
+     * isolated again soon.
+     */
+    private boolean suspectsMostPeers() {
+        List<Member> peers =
+                members.values().stream()
+                        .flatMap(it -> Stream.ofNullable(it.latest))
+                        .filter(it -> it.status().isLive() && !it.id().equals(self))
+                        .toList();
+        return 2 * peers.stream().filter(it -> it.status() == MemberStatus.SUSPECT).count()
+                > peers.size();
+    }
+
+    /**
+     * Records an event when this node loses contact with all peers. The end of the outage is
+     * recorded only when a probe is answered again.
+     */
+    @Override
+    public synchronized void isolationChanged(boolean isIsolated) {
+        this.isIsolated = isIsolated;
+        if (isIsolated && isolatedSince == null) {
+            isolatedSince = now();
+            add(new HistoryEntry(isolatedSince, Kind.ISOLATED, null));
+        }
+    }
+
+    @Override
+    public synchronized void processPaused(long nanos) {
+        add(new HistoryEntry(now(), Kind.PAUSED, null).withStart(now().minusNanos(nanos)));
+    }
+
+    /**
+     * Adds a received application event to the history. Only its name and publisher are recorded,
+     * never its payload.
+     */
+    @Override
+    public synchronized void eventReceived(UserEvent event) {
+        Instant first = now().minus(PUBLISHED_INTERVAL);
+        published.values().removeIf(at -> at.isBefore(first));
+        if (published.size() < MAX_PUBLISHED
+                && published.putIfAbsent(event.name(), now()) == null) {
+            add(event(Kind.PUBLISHED, event.publisher()).withDetail(event.name()));
+        }
+    }
+
+    @Override
+    public synchronized void viewsCompared(NodeId id, boolean areEqual) {
+        MemberHistory member = members.get(id.address());
+        if (member == null) {
+            return;
+        }
+        Agreement last = member.agreement;
+        boolean didDiffer = Boolean.FALSE.equals(last.isSame());
+        if (areEqual) {
+            member.agreement = new Agreement(true, now(), null);
+            if (didDiffer) {
+                add(event(Kind.AGREED, id).withStart(last.differentSince()));
+            }
+        } else if (!now().isBefore(lastChange.plus(QUIET))) {
+            Instant since = Objects.requireNonNullElse(last.differentSince(), now());
+            boolean disagrees = !now().isBefore(since.plus(DISAGREES_AFTER));
+            member.agreement =
+                    new Agreement(
+                            disagrees ? Boolean.FALSE : last.isSame(), last.lastSame(), since);
+            if (disagrees && !didDiffer) {
+                add(new HistoryEntry(since, Kind.DISAGREED, member.named));
+            }
+        }
+        if (!Objects.equals(last.isSame(), member.agreement.isSame())) {
+            changes++;
+        }
+    }
+}

@@ -1,0 +1,281 @@
+package io.gossipdiscovery.internal.report.history;
+
+import io.gossipdiscovery.internal.report.Explanation.Agreement;
+import io.gossipdiscovery.internal.report.Explanation.Kind;
+import io.gossipdiscovery.internal.report.Explanation.Probe;
+import io.gossipdiscovery.internal.report.Explanation.Report;
+import io.gossipdiscovery.internal.report.Explanation.Status;
+import io.gossipdiscovery.internal.report.Explanation.Step;
+import io.gossipdiscovery.internal.report.HistoryEntry;
+import io.gossipdiscovery.internal.swim.message.FailureEvidence;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+/** The status and recent history of one member. Guarded by the lock of {@link History}. */
+final class MemberHistory {
+    /** Maximum number of history entries per member. The oldest is dropped first. */
+    static final int MAX_STEPS = 24;
+
+    /**
+     * Upper bound for the time since a member's death that is accepted from a peer. Larger values
+     * are clamped to prevent overflow.
+     */
+    private static final long MAX_AGE_SECONDS = Duration.ofDays(7).toSeconds();
+
+    private final History history;
+    final List<Step> steps = new ArrayList<>();
+    Status status = Status.NONE;
+    Agreement agreement = Agreement.UNKNOWN;
+    @Nullable Instant lastReply;
+    @Nullable Member latest;
+
+    /**
+     * The member as it was when it last had services. Lets log entries show a service name even
+     * after the member has deregistered.
+     */
+    @Nullable Member named;
+
+    MemberHistory(History history) {
+        this.history = history;
+    }
+
+    void changed(@Nullable Member before, Member after, Instant now) {
+        Member same = before != null && before.id().equals(after.id()) ? before : null;
+        latest = after;
+        Member known = named;
+        Status last = status;
+        if (known == null || after.firstInstance().isPresent()) {
+            named = after;
+        }
+        status = nextStatus(same, after, now);
+        if (same == null || !after.status().isLive()) {
+            agreement = Agreement.UNKNOWN;
+        }
+        if (same != null) {
+            statusChanged(same, after, last);
+            instanceChanged(same, after);
+        } else if (before != null) {
+            steps.replaceAll(Step::ofEarlierProcess);
+            lastReply = null;
+            addStep(Kind.RESTARTED, HistoryFormatter.RESTARTED);
+        } else if (after.status() != MemberStatus.ALIVE) {
+            addStep(Kind.FOUND, "was " + after.status() + " when this node found it");
+        }
+        if (after.status().isLive() && after.firstInstance().isPresent()) {
+            servicesKnown(known, after);
+        }
+        if (after.isFlapping() && (before == null || !before.isFlapping())) {
+            addEvent(event(HistoryEntry.Kind.FLAPPING));
+        }
+    }
+
+    /** Records a change of the member's status in its history and in the event log. */
+    private void statusChanged(Member before, Member after, Status last) {
+        boolean wasLive = before.status().isLive();
+        if (before.status() != after.status() && after.status() == MemberStatus.ALIVE) {
+            addStep(Kind.REFUTED, "refuted that it is " + before.status());
+        }
+        if (wasLive && after.status() == MemberStatus.LEFT) {
+            addStep(Kind.LEFT, "left the cluster");
+            addEvent(event(HistoryEntry.Kind.LEFT));
+        } else if (wasLive && after.status() == MemberStatus.DEAD) {
+            Instant diedAt = Objects.requireNonNullElse(last.deadAt(), history.now());
+            String reason = steps.isEmpty() ? null : steps.get(steps.size() - 1).text();
+            addEvent(
+                    new HistoryEntry(diedAt, HistoryEntry.Kind.DIED, named)
+                            .withEvidence(last.evidence())
+                            .withDetail(reason));
+        } else if (wasLive && after.isUnresponsive() && !before.isUnresponsive()) {
+            addEvent(event(HistoryEntry.Kind.SUSPECTED).withEvidence(last.evidence()));
+        } else if (before.isUnresponsive() && after.status() == MemberStatus.ALIVE) {
+            HistoryEntry event = event(HistoryEntry.Kind.RECOVERED).withStart(last.since());
+            addEvent(event.withEvidence(last.evidence()));
+        } else if (!wasLive && after.status().isLive()) {
+            addEvent(event(HistoryEntry.Kind.RETURNED).withStart(last.since()));
+        }
+    }
+
+    private void instanceChanged(Member before, Member after) {
+        InstanceStatus last = before.firstInstance().map(Instance::status).orElse(null);
+        InstanceStatus next = after.firstInstance().map(Instance::status).orElse(null);
+        boolean isUpAgain = next == InstanceStatus.UP && isOutOfOrder(last);
+        if (next != last && (isUpAgain || isOutOfOrder(next))) {
+            addEvent(event(HistoryEntry.Kind.STATUS));
+        }
+    }
+
+    private static boolean isOutOfOrder(@Nullable InstanceStatus status) {
+        return status == InstanceStatus.DOWN || status == InstanceStatus.OUT_OF_SERVICE;
+    }
+
+    /** Records JOINED or RESTARTED when the services of a new process first become known. */
+    private void servicesKnown(@Nullable Member known, Member after) {
+        Instance former = known == null ? null : known.firstInstance().orElse(null);
+        if (known != null && former != null && known.id().equals(after.id())) {
+            return;
+        }
+        if (former != null && former.service().equals(after.instances().get(0).service())) {
+            addEvent(event(HistoryEntry.Kind.RESTARTED).withDetail(former.version()));
+        } else if (after.id().generation() > history.self.generation()) {
+            addEvent(event(HistoryEntry.Kind.JOINED));
+        }
+    }
+
+    /**
+     * Returns the member's status record after a change. The record says when the member, and each
+     * of its service instances, last changed status.
+     *
+     * @param before previous state of the member, or null if it is new or has restarted
+     */
+    private Status nextStatus(@Nullable Member before, Member after, Instant now) {
+        // Determine since when the member has had its status. For a newly discovered member that
+        // started after this node, use the current time. A member that started before this node may
+        // have had its status for a long time, so leave the time unknown.
+        boolean sawStart = after.id().generation() >= history.self.generation();
+        Instant since = before != null || sawStart ? now : null;
+        if (before != null && before.status() == after.status()) {
+            since = status.since();
+        } else if (after.status() == MemberStatus.DEAD) {
+            since = status.deadAt();
+        }
+        boolean sawServices = sawStart || before != null && before.metadata().isPresent();
+        Map<Instance.Key, Instant> instances = instances(before, after, sawServices ? now : null);
+        return after.status() == MemberStatus.SUSPECT || after.status() == MemberStatus.DEAD
+                ? new Status(
+                        since, status.evidence(), status.reporters(), status.deadAt(), instances)
+                : new Status(since, null, 0, null, instances);
+    }
+
+    /**
+     * Returns when each service instance of a changed member entered its current status.
+     *
+     * @param now time of the change, or null if it happened before this node joined
+     */
+    private Map<Instance.Key, Instant> instances(
+            @Nullable Member before, Member after, @Nullable Instant now) {
+        if (after.metadata().isEmpty() || now == null) {
+            return Map.of();
+        }
+        Map<Instance.Key, InstanceStatus> former = new HashMap<>();
+        if (before != null) {
+            before.instances().forEach(it -> former.put(it.key(), it.status()));
+        }
+        Map<Instance.Key, Instant> times = new HashMap<>();
+        for (Instance instance : after.instances()) {
+            boolean isSame = former.get(instance.key()) == instance.status();
+            Instant time = isSame ? status.instances().get(instance.key()) : now;
+            if (time != null) {
+                times.put(instance.key(), time);
+            }
+        }
+        return Map.copyOf(times);
+    }
+
+    void probeEnded(ProbeResult report) {
+        Kind last = steps.isEmpty() ? null : steps.get(steps.size() - 1).kind();
+        if (report.isAnswered()) {
+            lastReply = history.now();
+            if (last != Kind.SUSPECTED && last != Kind.NO_REPLY) {
+                return;
+            }
+        }
+        Probe probe =
+                new Probe(
+                        TimeUnit.NANOSECONDS.toMillis(report.durationNanos()),
+                        report.attempts(),
+                        report.replyPath(),
+                        names(report.helpers()),
+                        names(report.missingHelpers()),
+                        report.tcp());
+        Kind kind = report.isAnswered() ? Kind.REPLY : Kind.NO_REPLY;
+        addStep(kind, HistoryFormatter.of(probe), probe, null);
+    }
+
+    /**
+     * Records a suspicion about the member. Called before its status changes.
+     *
+     * @param deadAt when the member will be declared dead, or null if the suspect is this node
+     *     itself
+     */
+    void suspected(Rumor.Suspect suspicion, int reporters, @Nullable Instant deadAt) {
+        FailureEvidence evidence = suspicion.evidence();
+        FailureEvidence last = status.evidence();
+        FailureEvidence strongest = last == null || last.compareTo(evidence) < 0 ? evidence : last;
+        status = new Status(status.since(), strongest, reporters, deadAt, status.instances());
+        List<NodeId> by = List.of(suspicion.reporter());
+        addReport(
+                Kind.SUSPECTED,
+                "suspected",
+                by,
+                new Report(names(by), evidence, reporters, deadAt));
+    }
+
+    /** Records that the member was declared dead. Called before its status changes. */
+    void declaredDead(Rumor.Dead dead) {
+        List<NodeId> by = new ArrayList<>(List.of(dead.reporter()));
+        if (dead.secondReporter() != null) {
+            by.add(dead.secondReporter());
+        }
+        Instant diedAt = history.now().minusSeconds(Math.min(dead.ageSeconds(), MAX_AGE_SECONDS));
+        int reporters = Math.max(status.reporters(), by.size());
+        status = new Status(status.since(), dead.evidence(), reporters, diedAt, status.instances());
+        Report report = new Report(names(by), dead.evidence(), by.size(), null);
+        addReport(Kind.DECLARED_DEAD, "declared dead", by, report);
+    }
+
+    /** Adds a history entry such as "suspected by this node and cart-2: no reply". */
+    private void addReport(Kind kind, String verb, List<NodeId> by, Report report) {
+        List<String> names =
+                by.stream()
+                        .map(id -> id.equals(history.self) ? "this node" : history.name(id))
+                        .toList();
+        String reason = HistoryFormatter.of(report.evidence());
+        addStep(kind, verb + " by " + HistoryFormatter.list(names) + ": " + reason, null, report);
+    }
+
+    void addStep(Kind kind, String text) {
+        addStep(kind, text, null, null);
+    }
+
+    private void addStep(Kind kind, String text, @Nullable Probe probe, @Nullable Report report) {
+        steps.add(new Step(history.now(), kind, text, history.localHealth, false, probe, report));
+        if (steps.size() > MAX_STEPS) {
+            steps.remove(0);
+        }
+    }
+
+    private List<String> names(List<NodeId> members) {
+        return members.stream().map(history::name).toList();
+    }
+
+    private HistoryEntry event(HistoryEntry.Kind kind) {
+        return new HistoryEntry(history.now(), kind, named);
+    }
+
+    /**
+     * Adds an event to the event log, unless this node is rebuilding its member list after a long
+     * pause. If the member is this node itself, only STATUS events are added.
+     */
+    private void addEvent(HistoryEntry event) {
+        boolean isOwn = named != null && named.id().address().equals(history.self.address());
+        if (!history.isRejoining && (!isOwn || event.kind() == HistoryEntry.Kind.STATUS)) {
+            history.add(event);
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** Finds the addresses where a node looks for others: hosts, DNS records, files. */
-@NullMarked
-package io.gossipdiscovery.internal.seeds;
-
-import org.jspecify.annotations.NullMarked;

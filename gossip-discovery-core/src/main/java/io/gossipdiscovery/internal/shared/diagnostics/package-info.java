@@ -1,7 +1,0 @@
-/**
- * The data behind the cluster page and the command line, and the rules for the list of problems.
- */
-@NullMarked
-package io.gossipdiscovery.internal.shared.diagnostics;
-
-import org.jspecify.annotations.NullMarked;

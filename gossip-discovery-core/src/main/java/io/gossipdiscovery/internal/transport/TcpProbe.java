@@ -1,0 +1,196 @@
+package io.gossipdiscovery.internal.transport;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.Socket;
+import java.net.SocketAddress;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * One attempt to connect to a TCP port, which sends nothing and uses no proxy. Not thread-safe.
+ *
+ * <p>This class blocks, so it must not be used on an event loop.
+ */
+public final class TcpProbe implements AutoCloseable {
+    /** The default timeout of a probe. */
+    public static final Duration USUAL_TIMEOUT = Duration.ofSeconds(1);
+
+    /** The number of probes in a row without a reply after which a port counts as down. */
+    public static final int MAX_SILENT = 3;
+
+    /** How a probe has ended. */
+    public enum Result {
+        /** A program listens on the port. */
+        ACCEPTED,
+
+        /**
+         * The machine has accepted the connection, but no program has reacted to it, as in a frozen
+         * process. Only {@link TcpProbe#ofProgram} tells this apart from {@link #ACCEPTED}.
+         */
+        STALLED,
+
+        /** The machine is there, but no program listens on the port. */
+        REFUSED,
+        /** The machine did not answer in time, or was not found. */
+        NO_REPLY,
+        /**
+         * This machine could not attempt the connection, for example because it has no file
+         * descriptor left.
+         */
+        LOCAL_ERROR;
+
+        /**
+         * Classifies an established connection as ACCEPTED, or as REFUSED if the socket has
+         * connected to itself. That can happen if nothing listens on a local port and the socket is
+         * assigned the same port as its source.
+         */
+        static Result ofConnection(SocketAddress local, SocketAddress remote) {
+            return Objects.equals(local, remote) ? REFUSED : ACCEPTED;
+        }
+
+        /**
+         * Classifies a failed connection attempt by the type of the exception. The message is not
+         * used, because it may be localized.
+         */
+        static Result ofFailure(Throwable cause) {
+            if (cause instanceof SocketTimeoutException
+                    || cause instanceof NoRouteToHostException
+                    || cause instanceof UnknownHostException) {
+                return NO_REPLY;
+            }
+            return cause instanceof ConnectException ? REFUSED : LOCAL_ERROR;
+        }
+    }
+
+    private final Socket socket = new Socket(Proxy.NO_PROXY);
+    private final Result result;
+    private @Nullable IOException failure;
+
+    /** Looks the host up and connects, which blocks. The caller must close the probe. */
+    public TcpProbe(String host, int port, Duration timeout) {
+        result = connect(new InetSocketAddress(host, port), timeout);
+    }
+
+    /** Opens a connection, closes it immediately and returns the result. This method blocks. */
+    public static Result once(String host, int port, Duration timeout) {
+        try (TcpProbe probe = new TcpProbe(host, port, timeout)) {
+            return probe.result;
+        }
+    }
+
+    /** Does the same as {@link #once(String, int, Duration)} with the usual timeout. */
+    public static Result once(String host, int port) {
+        return once(host, port, USUAL_TIMEOUT);
+    }
+
+    /**
+     * Probes the port of an instance. Returns {@link Result#LOCAL_ERROR} without connecting if the
+     * JVM is configured to reach the instance through a proxy, because a direct connection would
+     * prove nothing.
+     */
+    public static Result of(String host, int port, boolean isSecure, Duration timeout) {
+        return isBehindProxy(host, port, isSecure) ? Result.LOCAL_ERROR : once(host, port, timeout);
+    }
+
+    /**
+     * Connects as {@link #of} does, and then waits for the server to send data or close the
+     * connection. This shows that the server process is responsive. The timeout applies separately
+     * to connecting and to waiting.
+     */
+    public static Result ofProgram(String host, int port, boolean isSecure, Duration timeout) {
+        if (isBehindProxy(host, port, isSecure)) {
+            return Result.LOCAL_ERROR;
+        }
+        try (TcpProbe probe = new TcpProbe(host, port, timeout)) {
+            return probe.result != Result.ACCEPTED || probe.awaitServer((int) timeout.toMillis())
+                    ? probe.result
+                    : Result.STALLED;
+        }
+    }
+
+    /**
+     * Returns whether the settings of the JVM send HTTP requests for an address through a proxy.
+     */
+    public static boolean isBehindProxy(String host, int port, boolean isSecure) {
+        ProxySelector selector = ProxySelector.getDefault();
+        try {
+            URI url = new URI(isSecure ? "https" : "http", null, host, port, null, null, null);
+            return selector != null && !selector.select(url).contains(Proxy.NO_PROXY);
+        } catch (URISyntaxException | IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private Result connect(InetSocketAddress address, Duration timeout) {
+        try {
+            socket.connect(address, (int) timeout.toMillis());
+            if (Result.ofConnection(socket.getLocalSocketAddress(), address) == Result.ACCEPTED) {
+                return Result.ACCEPTED;
+            }
+            // Connected to itself: free the port at once.
+            socket.setSoLinger(true, 0);
+            socket.close();
+            failure = new ConnectException("Connection refused");
+        } catch (IOException e) {
+            failure = e;
+        }
+        return Result.ofFailure(failure);
+    }
+
+    /** Returns how the probe has ended. */
+    public Result result() {
+        return result;
+    }
+
+    /** Returns why the probe has failed, or empty if the port has accepted it. */
+    public Optional<IOException> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    /**
+     * Returns the probe's socket, for example to try a TLS handshake on it. The socket is connected
+     * only if the probe has succeeded.
+     */
+    public Socket socket() {
+        return socket;
+    }
+
+    /**
+     * Closes the client side of the connection and waits for the server to react. Otherwise,
+     * repeated probes could fill the accept queue of a busy server, which can be very short (five
+     * connections in Python's built-in server).
+     *
+     * @return whether the server has closed or reset the connection, or has sent data, in time
+     */
+    private boolean awaitServer(int millis) {
+        try {
+            socket.shutdownOutput();
+            socket.setSoTimeout(millis);
+            socket.getInputStream().read();
+            return true;
+        } catch (IOException e) {
+            return !(e instanceof SocketTimeoutException);
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            // nothing was sent, so nothing is lost
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.gossipdiscovery.internal.transport.seeds;
+
+import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.model.Address;
+
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A seed of the form {@code host:port}, with an IP address or a name as the host. */
+record HostSeed(String host, int port) implements SeedSource {
+    /** Regular expression for a host name. It checks only the length and the allowed characters. */
+    static final String NAME = "[\\p{L}\\p{N}._-]{1,253}";
+
+    private static final Pattern FORM = Pattern.compile("(" + NAME + "|\\[.+]):(\\d{1,5})");
+
+    private static final Pattern LITERAL = Pattern.compile("[\\d.]+|\\[.+]");
+
+    /**
+     * Reads {@code host:port}.
+     *
+     * @throws IllegalArgumentException if the text has another form
+     */
+    static HostSeed of(String text) {
+        Matcher form = FORM.matcher(text);
+        int port = form.matches() ? Integer.parseInt(form.group(2)) : 0;
+        if (port < 1 || port > 65535) {
+            throw new IllegalArgumentException(
+                    "seeds must be host:port, such as 10.0.0.8:7946, seeds.example:7946 or"
+                            + " [::1]:7946, or srv:name or file:path, but one is '"
+                            + text
+                            + "'");
+        }
+        return new HostSeed(form.group(1), port);
+    }
+
+    /** Returns whether the host is an IP address, which needs no lookup. */
+    boolean isLiteral() {
+        return LITERAL.matcher(host).matches();
+    }
+
+    @Override
+    public List<Address> resolve() {
+        try {
+            return Stream.of(InetAddress.getAllByName(host))
+                    .map(ip -> Address.of(ip, port))
+                    .toList();
+        } catch (UnknownHostException e) {
+            // The JDK reports "host: reason", but on Windows "reason (host)".
+            String detail =
+                    String.valueOf(e.getMessage()).replaceFirst("^([^:]+) \\((.+)\\)$", "$2: $1");
+            throw new UncheckedIOException("unknown host " + detail, e);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return host + ":" + port;
+    }
+}

@@ -1,0 +1,223 @@
+package io.gossipdiscovery.internal.transport.seeds;
+
+import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.report.SeedLookup;
+import io.gossipdiscovery.model.Address;
+
+import org.slf4j.Logger;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Combines seed sources and caches the latest result of each. If a source fails, its previous
+ * addresses stay in use. Thread-safe.
+ */
+public final class Seeds implements SeedSource {
+    private static final String SRV = "srv:";
+    private static final String FILE = "file:";
+    private static final Logger log = BackgroundLog.getLogger(Seeds.class);
+
+    private final List<Source> sources;
+
+    /**
+     * Combines several sources of seed addresses. Log messages and {@link #answers} identify each
+     * source by its {@code toString} value.
+     */
+    public Seeds(List<? extends SeedSource> sources) {
+        this.sources = sources.stream().map(Source::new).toList();
+    }
+
+    /**
+     * Parses the configured seeds without resolving them.
+     *
+     * @throws IllegalArgumentException if a text has none of the forms of {@link #parse(String)}
+     */
+    public static Seeds parse(List<String> texts) {
+        return new Seeds(texts.stream().map(Seeds::parse).toList());
+    }
+
+    /**
+     * Parses one seed without resolving it.
+     *
+     * <ul>
+     *   <li>{@code host:port}: an IP address, or a name. Every address of the name is a seed.
+     *   <li>{@code srv:name}: the hosts and ports in the DNS SRV records of a fully qualified name.
+     *   <li>{@code file:path}: a file with one seed of the forms above in each line. The rest of a
+     *       line after {@code #} is a comment.
+     * </ul>
+     *
+     * @throws IllegalArgumentException if the text has none of these forms
+     */
+    public static SeedSource parse(String text) {
+        return text.startsWith(FILE) && text.length() > FILE.length()
+                ? new FileSeed(Path.of(text.substring(FILE.length())))
+                : parseName(text);
+    }
+
+    /** Parses a seed of the form {@code host:port} or {@code srv:name}. */
+    static SeedSource parseName(String text) {
+        return text.startsWith(SRV)
+                ? new SrvSeed(text.substring(SRV.length()), "dns:")
+                : HostSeed.of(text);
+    }
+
+    /**
+     * Parses the configured seeds and combines them with the given seed sources. No addresses are
+     * looked up yet.
+     *
+     * @throws IllegalArgumentException if {@link #parse(String)} rejects one of the configured
+     *     seeds
+     */
+    public static Seeds of(List<String> texts, List<SeedSource> more) {
+        return new Seeds(Stream.concat(texts.stream().map(Seeds::parse), more.stream()).toList());
+    }
+
+    /** Looks seeds up once, which blocks. Returns no address for a seed whose lookup fails. */
+    public static List<Address> lookUp(List<String> texts) {
+        List<SeedSource> sources = texts.stream().map(Seeds::parse).toList();
+        try {
+            return resolveAll(sources);
+        } catch (RuntimeException e) {
+            return List.of(); // resolveAll has logged the failure
+        }
+    }
+
+    /** Returns the latest lookup result of each seed source. */
+    public List<SeedLookup> answers() {
+        return sources.stream().map(source -> source.answer).toList();
+    }
+
+    @Override
+    public List<Address> resolve() {
+        resolve(Runnable::run, found -> {});
+        return addresses();
+    }
+
+    /**
+     * Looks up each seed source in a separate task, so that a source that blocks does not delay the
+     * others. A source is skipped if its previous lookup is still running.
+     *
+     * @param executor runs the lookups
+     * @param found receives all known addresses, once immediately and again after each lookup. An
+     *     empty list is reported only after all sources have answered. This callback is never
+     *     invoked concurrently, and must not block
+     */
+    public void resolve(Executor executor, Consumer<List<Address>> found) {
+        report(found);
+        for (Source source : sources) {
+            if (!source.isLiteral() && !source.isLookingUp.get()) {
+                executor.execute(
+                        () -> {
+                            source.lookUpUnlessBusy();
+                            report(found);
+                        });
+            }
+        }
+    }
+
+    private synchronized void report(Consumer<List<Address>> found) {
+        boolean isComplete = sources.stream().allMatch(source -> source.hasAnswered);
+        List<Address> known = addresses();
+        if (isComplete || !known.isEmpty()) {
+            found.accept(known);
+        }
+    }
+
+    /**
+     * Returns the addresses of all sources.
+     *
+     * @throws RuntimeException if a source failed and no source returned an address
+     */
+    static List<Address> resolveAll(List<? extends SeedSource> sources) {
+        List<Address> found = new ArrayList<>();
+        RuntimeException failure = null;
+        for (SeedSource source : sources) {
+            try {
+                found.addAll(source.resolve());
+            } catch (RuntimeException e) {
+                log.debug("Cannot look up seed {}", source, e);
+                failure = e;
+            }
+        }
+        if (found.isEmpty() && failure != null) {
+            throw failure;
+        }
+        return found;
+    }
+
+    /** Returns whether all seeds are IP addresses, which need no lookup. */
+    public boolean isLiteral() {
+        return sources.stream().allMatch(Source::isLiteral);
+    }
+
+    /** Returns whether all seed addresses resolved so far are loopback addresses. */
+    public boolean isLoopback() {
+        return addresses().stream().allMatch(Address::isLoopback);
+    }
+
+    private List<Address> addresses() {
+        return sources.stream()
+                .flatMap(source -> source.answer.addresses().stream())
+                .distinct()
+                .sorted() // so that the list changes only if the addresses do
+                .toList();
+    }
+
+    private static final class Source {
+        private final SeedSource source;
+        private final AtomicBoolean isLookingUp = new AtomicBoolean();
+        private volatile SeedLookup answer;
+        private volatile boolean hasAnswered;
+        private boolean isFailing;
+
+        Source(SeedSource source) {
+            this.source = source;
+            answer = new SeedLookup(source.toString(), List.of(), "no answer yet");
+            if (isLiteral()) {
+                lookUpUnlessBusy();
+            }
+        }
+
+        boolean isLiteral() {
+            return source instanceof HostSeed host && host.isLiteral();
+        }
+
+        void lookUpUnlessBusy() {
+            if (isLookingUp.compareAndSet(false, true)) {
+                try {
+                    lookUp();
+                } finally {
+                    hasAnswered = true;
+                    isLookingUp.set(false);
+                }
+            }
+        }
+
+        private void lookUp() {
+            try {
+                answer = new SeedLookup(answer.source(), List.copyOf(source.resolve()), "");
+                if (isFailing) {
+                    log.info("Found seed {} again", source);
+                }
+                isFailing = false;
+            } catch (RuntimeException | Error e) { // a custom SeedSource may throw anything
+                if (Thread.currentThread().isInterrupted()) {
+                    return; // the node is closing
+                }
+                String failure = e.getMessage() == null ? e.toString() : e.getMessage();
+                answer = new SeedLookup(answer.source(), answer.addresses(), failure);
+                if (!isFailing) {
+                    log.warn("Cannot look up seed {}: {}", source, failure);
+                }
+                isFailing = true;
+            }
+        }
+    }
+}

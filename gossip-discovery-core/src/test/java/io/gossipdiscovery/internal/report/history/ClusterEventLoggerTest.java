@@ -1,0 +1,69 @@
+package io.gossipdiscovery.internal.report.history;
+
+import static io.gossipdiscovery.internal.report.history.TestMembers.member;
+import static io.gossipdiscovery.internal.report.history.TestMembers.node;
+import static io.gossipdiscovery.internal.report.history.TestMembers.unknown;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.internal.report.HistoryEntry;
+import io.gossipdiscovery.internal.report.HistoryEntry.Kind;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+
+import org.junit.jupiter.api.Test;
+import org.slf4j.event.EventRecordingLogger;
+import org.slf4j.event.SubstituteLoggingEvent;
+import org.slf4j.helpers.SubstituteLogger;
+
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+class ClusterEventLoggerTest {
+    private static final Member STOCK = member(node(4, 200), "stock-7", MemberStatus.ALIVE);
+
+    private final Queue<SubstituteLoggingEvent> lines = new ArrayDeque<>();
+    private final ClusterEventLogger log =
+            new ClusterEventLogger(
+                    new EventRecordingLogger(new SubstituteLogger("test", lines, false), lines));
+
+    @Test
+    void aLineNamesTheServiceAndItsAddress() {
+        assertThat(line(new HistoryEntry(Instant.EPOCH, Kind.JOINED, STOCK)))
+                .isEqualTo(
+                        "INFO event=JOINED member="
+                                + STOCK.id()
+                                + " stock at 10.0.0.7:8080 joined");
+    }
+
+    @Test
+    void aDeathIsAWarningWithItsReason() {
+        assertThat(
+                        line(
+                                new HistoryEntry(Instant.EPOCH, Kind.DIED, STOCK)
+                                        .withDetail("declared dead by this node: no reply")))
+                .startsWith("WARN ")
+                .endsWith(" stock at 10.0.0.7:8080 was declared dead by this node: no reply");
+    }
+
+    @Test
+    void aMemberWithoutServicesIsNamedByItsAddress() {
+        Member member = unknown(node(4, 200), MemberStatus.SUSPECT);
+        assertThat(line(new HistoryEntry(Instant.EPOCH, Kind.SUSPECTED, member)))
+                .endsWith(
+                        " Node 10.0.0.4:7946 is suspect: it does not reply, so callers prefer other instances");
+    }
+
+    @Test
+    void onlyEventsThatOperatorsNeedAreLogged() {
+        log.accept(new HistoryEntry(Instant.EPOCH, Kind.STARTED, null));
+        log.accept(new HistoryEntry(Instant.EPOCH, Kind.DISAGREED, STOCK));
+        assertThat(lines).isEmpty();
+    }
+
+    private String line(HistoryEntry event) {
+        log.accept(event);
+        return lines.element().getLevel() + " " + lines.element().getMessage();
+    }
+}

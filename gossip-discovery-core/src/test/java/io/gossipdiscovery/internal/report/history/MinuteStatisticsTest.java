@@ -1,0 +1,64 @@
+package io.gossipdiscovery.internal.report.history;
+
+import static io.gossipdiscovery.internal.report.history.TestMembers.noReply;
+import static io.gossipdiscovery.internal.report.history.TestMembers.node;
+import static io.gossipdiscovery.internal.report.history.TestMembers.reply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.internal.report.Explanation.ReplyPath;
+import io.gossipdiscovery.internal.report.NodeActivity.Minute;
+import io.gossipdiscovery.model.NodeId;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.concurrent.TimeUnit;
+
+class MinuteStatisticsTest {
+    private static final NodeId PEER = node(2, 1);
+
+    private long nanos = 77;
+    private long bytes;
+    private final MinuteStatistics minutes = new MinuteStatistics(() -> nanos, () -> bytes);
+
+    @Test
+    void eachMinuteHasItsOwnValues() {
+        minutes.localHealthChanged(3);
+        minutes.localHealthChanged(1);
+        minutes.probeEnded(reply(PEER, ReplyPath.UDP, 1, 1));
+        minutes.probeEnded(reply(PEER, ReplyPath.UDP, 1, 9));
+        minutes.probeEnded(reply(PEER, ReplyPath.UDP, 1, 2));
+        minutes.probeEnded(reply(PEER, ReplyPath.UDP, 2, 300));
+        minutes.probeEnded(reply(PEER, ReplyPath.HELPER, 2, 300));
+        minutes.probeEnded(noReply(PEER));
+        bytes = 1000;
+        pass(1);
+        minutes.probeEnded(reply(PEER, ReplyPath.UDP, 1, 4));
+        bytes = 1300;
+        assertThat(minutes.list())
+                .containsExactly(
+                        new Minute(3, 2000, 6, 2, 1, 1000), new Minute(1, 4000, 1, 0, 0, 300));
+    }
+
+    @Test
+    void quietMinutesHaveValuesToo() {
+        minutes.probeEnded(noReply(PEER));
+        pass(3);
+        assertThat(minutes.list()).extracting(Minute::failed).containsExactly(1, 0, 0, 0);
+    }
+
+    @Test
+    void anHourIsRemembered() {
+        for (int i = 0; i < 100; i++) {
+            minutes.localHealthChanged(i);
+            pass(1);
+        }
+        assertThat(minutes.list()).hasSize(60).extracting(Minute::localHealth).startsWith(41, 42);
+        pass(1_000_000);
+        assertThat(minutes.list()).hasSize(60).allMatch(minute -> minute.localHealth() == 99);
+    }
+
+    private void pass(int count) {
+        nanos += TimeUnit.MINUTES.toNanos(count);
+    }
+}

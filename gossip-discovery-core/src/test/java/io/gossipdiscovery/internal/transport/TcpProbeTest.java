@@ -1,0 +1,71 @@
+package io.gossipdiscovery.internal.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+
+import io.gossipdiscovery.internal.transport.TcpProbe.Result;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+
+class TcpProbeTest {
+    private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+    private static final Duration PATIENT = Duration.ofSeconds(30);
+
+    @Test
+    void aPortAcceptsOnlyIfAProgramListens() throws IOException {
+        try (ServerSocket listening = new ServerSocket(0, 5, LOOPBACK);
+                Socket client = new Socket()) {
+            // The port of a client is reserved and refuses connections. If the socket were only
+            // bound,
+            // macOS would let them time out.
+            client.bind(new InetSocketAddress(LOOPBACK, 0));
+            client.connect(listening.getLocalSocketAddress());
+
+            assertThat(TcpProbe.once(LOOPBACK.getHostAddress(), listening.getLocalPort(), PATIENT))
+                    .isEqualTo(Result.ACCEPTED);
+            assertThat(TcpProbe.once(LOOPBACK.getHostAddress(), client.getLocalPort(), PATIENT))
+                    .isEqualTo(Result.REFUSED);
+        }
+    }
+
+    @Test
+    void aProgramThatTakesNoConnectionHasStalled() throws IOException {
+        String host = LOOPBACK.getHostAddress();
+        try (ServerSocket frozen = new ServerSocket(0, 5, LOOPBACK)) {
+            assertThat(
+                            TcpProbe.ofProgram(
+                                    host, frozen.getLocalPort(), false, Duration.ofSeconds(1)))
+                    .isEqualTo(Result.STALLED);
+        }
+
+        HttpServer running = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
+        running.start();
+        try {
+            assertThat(TcpProbe.ofProgram(host, running.getAddress().getPort(), false, PATIENT))
+                    .isEqualTo(Result.ACCEPTED);
+        } finally {
+            running.stop(0);
+        }
+    }
+
+    @Test
+    void aSocketThatHasConnectedToItselfHasFoundNoProgram() {
+        InetSocketAddress port = new InetSocketAddress(LOOPBACK, 40_000);
+
+        assertThat(Result.ofConnection(port, port)).isEqualTo(Result.REFUSED);
+    }
+
+    @Test
+    void aTimeoutIsNoRefusal() {
+        assertThat(Result.ofFailure(new SocketTimeoutException())).isEqualTo(Result.NO_REPLY);
+    }
+}
