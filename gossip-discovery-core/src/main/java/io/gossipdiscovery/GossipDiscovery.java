@@ -6,10 +6,8 @@ import io.gossipdiscovery.catalog.HeldInstances;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.config.StartFailedException;
 import io.gossipdiscovery.diagnostics.Diagnostics;
-import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.messaging.Messaging;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -56,9 +54,7 @@ public interface GossipDiscovery extends AutoCloseable {
      * @throws StartFailedException if the node cannot listen at the configured address
      */
     static GossipDiscovery start(GossipConfig config, SeedSource... moreSeeds) {
-        NodeConfig settings = config.settings();
-        return RunningNode.start(
-                settings, Seeds.of(settings.seeds(), List.of(moreSeeds)), Network.SOCKETS);
+        return RunningNode.start(config.settings(), List.of(moreSeeds), Network.SOCKETS);
     }
 
     /**

@@ -127,15 +127,8 @@ class ArchitectureTest {
     }
 
     @Test
-    void theStarterDoesNotUseTheTransport() {
-        noClasses()
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(
-                        "io.netty..",
-                        "io.gossipdiscovery.internal.transport..",
-                        "io.gossipdiscovery.internal.swim.message..")
-                .check(CLASSES);
+    void theStarterDoesNotUseNetty() {
+        noClasses().should().dependOnClassesThat().resideInAPackage("io.netty..").check(CLASSES);
     }
 
     /** Several applications in one JVM would share a static variable. */

@@ -3,13 +3,12 @@ package io.gossipdiscovery.bridge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeProblem;
@@ -26,7 +25,7 @@ class BridgeProblemsTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private final GossipDiscovery node = NodeAccess.start(NodeConfig.local().bind("127.0.0.1", 0));
+    private final RunningNode node = RunningNode.start(NodeConfig.local().bind("127.0.0.1", 0));
 
     @AfterEach
     void close() {

@@ -2,12 +2,11 @@ package io.gossipdiscovery.bridge;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +18,7 @@ class CloseTest {
     /** Repeats, because the bridge's thread must still be busy with its start. */
     @Test
     void aBusyBridgeClosesItsPort() {
-        try (GossipDiscovery node = NodeAccess.start(NodeConfig.local())) {
+        try (RunningNode node = RunningNode.start(NodeConfig.local())) {
             for (int i = 0; i < 50; i++) {
                 Bridge bridge =
                         Bridge.start(node, BridgeConfig.create().withPort(Api.PROMETHEUS, "0"));

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -431,7 +431,7 @@ class GossipChannelsTest {
     }
 
     private GossipDiscovery node(NodeConfig config) {
-        GossipDiscovery started = NodeAccess.start(config);
+        GossipDiscovery started = RunningNode.start(config);
         cleanUp.add(0, started::close);
         return started;
     }

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.MemoryNetwork;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -177,7 +177,8 @@ class GossipTestClusterTest {
             encrypted.awaitConverged();
 
             assertThat(seenBy(encrypted.node(2))).containsExactly("0");
-            assertThat(NodeAccess.inspect(encrypted.node(2)).encryption().acceptsPlain()).isFalse();
+            assertThat(((RunningNode) encrypted.node(2)).diagnostics().encryption().acceptsPlain())
+                    .isFalse();
         }
     }
 

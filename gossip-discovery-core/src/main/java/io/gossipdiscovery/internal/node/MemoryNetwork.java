@@ -1,6 +1,5 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -13,6 +12,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -35,8 +35,8 @@ public final class MemoryNetwork implements NodeStarter {
     private Set<Address> cutOff = Set.of();
 
     @Override
-    public GossipDiscovery start(NodeConfig config, SeedSource seeds) {
-        return RunningNode.start(config, seeds, new InMemory());
+    public RunningNode start(NodeConfig config, SeedSource... seeds) {
+        return RunningNode.start(config, List.of(seeds), new InMemory());
     }
 
     /**

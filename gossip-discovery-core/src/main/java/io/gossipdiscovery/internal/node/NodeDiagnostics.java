@@ -1,30 +1,38 @@
 package io.gossipdiscovery.internal.node;
 
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.EncryptionStatus;
 import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.internal.report.Explanation;
 import io.gossipdiscovery.internal.report.HistoryEntry;
+import io.gossipdiscovery.internal.report.MonitoredInstance;
 import io.gossipdiscovery.internal.report.NodeActivity;
-import io.gossipdiscovery.internal.report.NodeInspector;
-import io.gossipdiscovery.internal.report.SeedLookup;
 import io.gossipdiscovery.internal.report.SettingsComparison;
+import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.routing.Caller;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Implements {@link NodeInspector} by delegating to the components of a node. */
-final class NodeDiagnostics implements NodeInspector {
+/**
+ * Implements the public {@link Diagnostics}, and adds what the cluster page, the metrics and the
+ * bridge need to know about a node. Thread-safe, and no method blocks.
+ */
+public final class NodeDiagnostics implements Diagnostics {
     private final Node node;
     private final Seeds seeds;
 
@@ -43,7 +51,13 @@ final class NodeDiagnostics implements NodeInspector {
         return node.problems().tracker().addCaller(service, caller);
     }
 
-    @Override
+    /**
+     * Collects the versions and settings of all live members and reports the differences. The
+     * future completes on a thread of this node.
+     *
+     * @param timeout maximum time to wait for members that do not answer
+     * @throws IllegalStateException if this node has left or is closed
+     */
     public CompletableFuture<SettingsComparison> compareSettings(Duration timeout) {
         return node.compareSettings(timeout);
     }
@@ -58,42 +72,72 @@ final class NodeDiagnostics implements NodeInspector {
         return node.unreachableInstances();
     }
 
-    @Override
+    /**
+     * Reports to another node that this application cannot connect to one of its instances. That
+     * node logs a warning and adds the instance to its {@link #unreachableInstances}. This method
+     * does not block.
+     *
+     * @param owner the node that announces the instance
+     */
     public void reportUnreachable(NodeId owner, Instance instance) {
         node.reportUnreachable(owner, instance.host(), instance.port());
     }
 
-    @Override
+    /** Returns this node's key ids and the members that lag behind in a key rotation. */
     public EncryptionStatus encryption() {
         return node.encryption();
     }
 
-    @Override
+    /** Explains why this node considers the member at an address alive, suspect or dead. */
     public Explanation explain(Address address) {
         return node.history().explain(address);
     }
 
-    @Override
+    /** Returns what happened in the last hour: up to 500 entries, oldest first. */
     public List<HistoryEntry> history() {
         return node.history().entries();
     }
 
-    @Override
+    /**
+     * Returns the instances that stopped, crashed or were deregistered in the last hour and have
+     * not come back, oldest first. Instances that stopped before this node started may be missing.
+     *
+     * <p>At most 400 are kept. At that limit, the service with the most entries loses its oldest
+     * one.
+     *
+     * <p>Failed restarts of a crashed service are not listed, so that they do not hide the original
+     * crash. A restart has failed if the new instance shuts down without ever becoming UP.
+     */
     public List<EndedInstance> endedInstances() {
         return node.history().endedInstances();
     }
 
-    @Override
+    /** Returns the running instances of this site that have a port, and then the crashed ones. */
+    public List<MonitoredInstance> monitoredInstances(Instant now) {
+        // A member that crashes or returns moves between the member list and the list of stopped
+        // instances. Read the latter both before and after the members, so that a concurrent move
+        // cannot hide an instance from both lists.
+        List<EndedInstance> ended = new ArrayList<>(endedInstances());
+        List<Member> members = node.view().members();
+        Catalog catalog = node.view().catalog();
+        ended.addAll(endedInstances());
+        return MonitoredInstance.list(members, catalog, ended, now);
+    }
+
+    /** Adds something that the application has observed to this node's {@link #history}. */
     public void addToHistory(HistoryEntry entry) {
         node.history().add(entry);
     }
 
-    @Override
+    /** Returns this node's health, probe and traffic statistics for the last hour. */
     public NodeActivity activity() {
         return node.history().activity();
     }
 
-    @Override
+    /**
+     * Returns a counter that increases when the members, the catalog or {@link #history} change, or
+     * when a member's {@link Explanation#status} or {@link Explanation#agreement} does.
+     */
     public long changes() {
         return node.view().changes() + node.history().changes();
     }
@@ -123,7 +167,7 @@ final class NodeDiagnostics implements NodeInspector {
         return node.view().isJoining();
     }
 
-    @Override
+    /** Returns the last few nodes whose probes have arrived at this node's advertised address. */
     public List<Address> reachedBy() {
         return node.view().reachedBy();
     }
@@ -138,7 +182,10 @@ final class NodeDiagnostics implements NodeInspector {
         return node.counters().snapshot();
     }
 
-    @Override
+    /**
+     * Returns the CPU time that the event loop of this node has used. Returns zero if the node is
+     * closed, or if the JVM does not measure it.
+     */
     public Duration cpuTime() {
         return node.cpuTime();
     }
@@ -148,17 +195,23 @@ final class NodeDiagnostics implements NodeInspector {
         return node.failure();
     }
 
-    @Override
+    /**
+     * Returns the result of the latest attempt to resolve each seed to addresses, in the order in
+     * which the seeds are configured.
+     */
     public List<SeedLookup> seeds() {
         return seeds.answers();
     }
 
-    @Override
+    /** Returns the configuration that the node was started with. */
     public NodeConfig config() {
         return node.config();
     }
 
-    @Override
+    /**
+     * Returns a future that completes when the node knows another live node, which may be before it
+     * has the catalog. The future fails if the node is closed first.
+     */
     public CompletableFuture<Void> firstPeer() {
         return node.firstPeer();
     }

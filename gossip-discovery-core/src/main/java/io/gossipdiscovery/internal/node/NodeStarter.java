@@ -1,8 +1,9 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
+
+import java.util.List;
 
 /**
  * Starts nodes on a network. The Spring Boot starter uses a bean of this type if there is one,
@@ -11,12 +12,13 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 @FunctionalInterface
 public interface NodeStarter {
     /** Starts nodes that use UDP and TCP sockets. */
-    NodeStarter SOCKETS = (config, seeds) -> RunningNode.start(config, seeds, Network.SOCKETS);
+    NodeStarter SOCKETS =
+            (config, seeds) -> RunningNode.start(config, List.of(seeds), Network.SOCKETS);
 
     /**
-     * Starts a node, with the same errors as {@link GossipDiscovery#start}.
+     * Starts a node and returns when its port is open.
      *
-     * @param seeds used instead of those in the settings, see {@link SeedLists#of}
+     * @param moreSeeds the seeds to use in addition to those in the settings
      */
-    GossipDiscovery start(NodeConfig config, SeedSource seeds);
+    RunningNode start(NodeConfig config, SeedSource... moreSeeds);
 }

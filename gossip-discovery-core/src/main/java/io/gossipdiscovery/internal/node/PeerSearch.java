@@ -2,10 +2,10 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.report.SeedLookup;
 import io.gossipdiscovery.internal.report.history.IncompatiblePeerLogger;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.encryption.KeyWarnings;
+import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 

@@ -4,7 +4,6 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.HeldInstances;
 import io.gossipdiscovery.config.SeedSource;
-import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
@@ -27,10 +26,13 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Implements {@link GossipDiscovery} by delegating to the components of a node. */
+/**
+ * Implements {@link GossipDiscovery} by delegating to the components of a node. Our own modules
+ * hold a node as this type if they need its {@linkplain #diagnostics internal diagnostics}.
+ */
 public final class RunningNode implements GossipDiscovery {
     private final Node node;
-    private final Diagnostics diagnostics;
+    private final NodeDiagnostics diagnostics;
     private final Router router = Router.create();
 
     private RunningNode(Node node, Seeds seeds) {
@@ -43,19 +45,22 @@ public final class RunningNode implements GossipDiscovery {
      *
      * @param listeners run on the event loop, so they must return at once
      */
-    public static GossipDiscovery start(NodeConfig config, SwimListener... listeners) {
-        return start(config, Seeds.parse(config.seeds()), Network.SOCKETS, listeners);
+    public static RunningNode start(NodeConfig config, SwimListener... listeners) {
+        return start(config, List.of(), Network.SOCKETS, listeners);
     }
 
     /**
      * Starts a node on the given network implementation, such as an in-memory network for tests.
      *
-     * @param seeds the seeds to use instead of those in {@code config}
+     * @param moreSeeds the seeds to use in addition to those in {@code config}
      * @param listeners the protocol listeners, which run on the event loop and must return at once
      */
-    public static GossipDiscovery start(
-            NodeConfig config, SeedSource seeds, Network network, SwimListener... listeners) {
-        Seeds all = seeds instanceof Seeds several ? several : new Seeds(List.of(seeds));
+    public static RunningNode start(
+            NodeConfig config,
+            List<SeedSource> moreSeeds,
+            Network network,
+            SwimListener... listeners) {
+        Seeds all = Seeds.of(config.seeds(), moreSeeds);
         return new RunningNode(Node.start(config, all, network, List.of(listeners)), all);
     }
 
@@ -161,7 +166,7 @@ public final class RunningNode implements GossipDiscovery {
     }
 
     @Override
-    public Diagnostics diagnostics() {
+    public NodeDiagnostics diagnostics() {
         return diagnostics;
     }
 

@@ -1,9 +1,8 @@
 package io.gossipdiscovery.internal.report;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
@@ -37,25 +36,10 @@ public record MonitoredInstance(
     static final Duration AFTER_CRASH = Duration.ofMinutes(15);
 
     /**
-     * Returns the running instances of this site that have a port, and then the crashed ones. Does
-     * no I/O.
-     */
-    public static List<MonitoredInstance> list(GossipDiscovery node, Instant now) {
-        // A member that crashes or returns moves between the member list and the list of stopped
-        // instances. Read the latter both before and after the members, so that a concurrent move
-        // cannot hide an instance from both lists.
-        List<EndedInstance> ended = new ArrayList<>(NodeAccess.inspect(node).endedInstances());
-        List<Member> members = node.members();
-        Catalog catalog = node.catalog();
-        ended.addAll(NodeAccess.inspect(node).endedInstances());
-        return list(members, catalog, ended, now);
-    }
-
-    /**
      * Returns the instances to monitor: the running ones from {@code members} and {@code catalog},
      * followed by the crashed ones from {@code ended}, which must be sorted oldest first.
      */
-    static List<MonitoredInstance> list(
+    public static List<MonitoredInstance> list(
             List<Member> members, Catalog catalog, List<EndedInstance> ended, Instant now) {
         List<MonitoredInstance> all = running(members, catalog);
         Map<String, EndedInstance> lastAtAddress = new LinkedHashMap<>();
@@ -109,7 +93,7 @@ public record MonitoredInstance(
      * Actuator.
      */
     boolean hasActuator() {
-        return instance.metadata().containsKey(PrometheusTargets.PORT);
+        return instance.metadata().containsKey(MetadataKeys.MANAGEMENT_PORT);
     }
 
     /**
@@ -135,7 +119,7 @@ public record MonitoredInstance(
      * container share a host and port.
      */
     private static String address(Instance instance) {
-        String path = instance.metadata().get(PrometheusTargets.PATH);
+        String path = instance.metadata().get(MetadataKeys.MANAGEMENT_PATH);
         return instance.host() + " " + instance.port() + " " + path;
     }
 }

@@ -1,11 +1,9 @@
 package io.gossipdiscovery.internal.report;
 
-import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.node.Instances;
+import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,10 +17,6 @@ import java.util.regex.Pattern;
  * http_sd_configs}).
  */
 public final class PrometheusTargets {
-    static final String PORT = "management.port";
-    static final String PATH = "management.context-path";
-    private static final String SCHEME = "management.scheme";
-
     /**
      * The prefix of meta labels. Prometheus drops them after relabeling, so changing their values
      * does not start a new time series.
@@ -38,11 +32,7 @@ public final class PrometheusTargets {
     private PrometheusTargets() {}
 
     /** Returns the target groups, each with one target. */
-    public static List<Map<String, Object>> of(GossipDiscovery node) {
-        return of(MonitoredInstance.list(node, Instant.now()));
-    }
-
-    static List<Map<String, Object>> of(List<MonitoredInstance> all) {
+    public static List<Map<String, Object>> of(List<MonitoredInstance> all) {
         Set<NodeId> withActuator = new HashSet<>();
         all.stream()
                 .filter(it -> it.hasActuator() && !it.isHeld())
@@ -55,14 +45,20 @@ public final class PrometheusTargets {
             boolean hasMetrics =
                     it.hasActuator() || it.isCheckable() && !withActuator.contains(it.node());
             String address = address(it.instance());
-            boolean isSwitchedOff = "-1".equals(it.instance().metadata().get(PORT));
+            boolean isSwitchedOff =
+                    "-1".equals(it.instance().metadata().get(MetadataKeys.MANAGEMENT_PORT));
             // List each URL only once. An instance that was registered from outside, such as by a
             // Eureka client, counts as a duplicate only within its own service. Otherwise, the
             // client could hide another service's target by registering the same address.
             String owner = it.isHeld() ? it.instance().service() : "";
             if (hasMetrics
                     && !isSwitchedOff
-                    && urls.add(owner + " " + address + " " + it.instance().metadata().get(PATH))) {
+                    && urls.add(
+                            owner
+                                    + " "
+                                    + address
+                                    + " "
+                                    + it.instance().metadata().get(MetadataKeys.MANAGEMENT_PATH))) {
                 groups.add(Map.of("targets", List.of(address), "labels", labels(it)));
             }
         }
@@ -72,7 +68,9 @@ public final class PrometheusTargets {
     private static String address(Instance instance) {
         Map<String, String> metadata = instance.metadata();
         String host = metadata.getOrDefault(Instance.MANAGEMENT_ADDRESS, instance.host());
-        String port = metadata.getOrDefault(PORT, Integer.toString(instance.port()));
+        String port =
+                metadata.getOrDefault(
+                        MetadataKeys.MANAGEMENT_PORT, Integer.toString(instance.port()));
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 
@@ -80,13 +78,15 @@ public final class PrometheusTargets {
         Instance instance = it.instance();
         Map<String, String> metadata = instance.metadata();
         Map<String, String> labels = new TreeMap<>();
-        String scheme = metadata.getOrDefault(SCHEME, instance.secure() ? "https" : "http");
+        String scheme =
+                metadata.getOrDefault(
+                        MetadataKeys.MANAGEMENT_SCHEME, instance.secure() ? "https" : "http");
         // Only set the scheme for HTTPS, so that an instance cannot downgrade a scrape job that
         // uses TLS.
         if (scheme.equalsIgnoreCase("https")) {
             labels.put("__scheme__", "https");
         }
-        String path = metadata.get(PATH);
+        String path = metadata.get(MetadataKeys.MANAGEMENT_PATH);
         if (path != null) {
             labels.put("__metrics_path__", ("/" + path + "/prometheus").replaceAll("/+", "/"));
         }
@@ -98,7 +98,7 @@ public final class PrometheusTargets {
         labels.put(META + "status", it.status());
         metadata.forEach(
                 (name, value) -> {
-                    if (!name.equals(Instances.EUREKA_METADATA)) {
+                    if (!name.equals(MetadataKeys.EUREKA)) {
                         labels.put(
                                 META
                                         + "metadata_"

@@ -8,7 +8,6 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.ProbeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
 import io.gossipdiscovery.internal.node.Nodes;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.Await;
@@ -59,15 +58,15 @@ class KeyChangeTest {
     @TempDir Path folder;
 
     private final MemberChanges changes = new MemberChanges();
-    private final List<GossipDiscovery> nodes = new ArrayList<>();
+    private final List<RunningNode> nodes = new ArrayList<>();
     private final List<Subscription> traffic = new ArrayList<>();
 
     @Test
     void theKeyChangesWithoutARestart() throws IOException {
         start(OLD);
-        GossipDiscovery first = nodes.get(0);
-        GossipDiscovery late = nodes.get(NODES - 1);
-        List<GossipDiscovery> others = nodes.subList(0, NODES - 1);
+        RunningNode first = nodes.get(0);
+        RunningNode late = nodes.get(NODES - 1);
+        List<RunningNode> others = nodes.subList(0, NODES - 1);
         changeKeys(others, OLD, NEW);
         others.forEach(node -> awaitBehind(node, late));
         assertThat(rejected()).isZero();
@@ -128,13 +127,13 @@ class KeyChangeTest {
             }
             nodes.add(started.add(RunningNode.start(config, changes)));
         }
-        Nodes.awaitAllKnown(nodes.toArray(GossipDiscovery[]::new));
+        Nodes.awaitAllKnown(nodes.toArray(RunningNode[]::new));
         changes.clear();
         nodes.subList(1, 1 + WRITERS).forEach(this::keepChanging);
     }
 
     /** Registers the next version of a service as soon as the last one is visible. */
-    private void keepChanging(GossipDiscovery node) {
+    private void keepChanging(RunningNode node) {
         Instance news = instance("news", node.self().toString());
         traffic.add(
                 node.watch(
@@ -144,7 +143,7 @@ class KeyChangeTest {
                         }));
     }
 
-    private static int version(GossipDiscovery observer, Instance instance) {
+    private static int version(RunningNode observer, Instance instance) {
         return observer.catalog().all(instance.service()).stream()
                 .map(CatalogEntry::instance)
                 .filter(seen -> seen.id().equals(instance.id()))
@@ -166,34 +165,30 @@ class KeyChangeTest {
      * Gives some nodes new keys, one node after the other, and waits until they use them. Then each
      * node probes these nodes, as their packets show the new keys.
      */
-    private void changeKeys(List<GossipDiscovery> some, String... keys) throws IOException {
-        for (GossipDiscovery node : some) {
+    private void changeKeys(List<RunningNode> some, String... keys) throws IOException {
+        for (RunningNode node : some) {
             write(nodes.indexOf(node), keys);
         }
         List<String> marks =
                 Stream.of(keys).map(key -> EncryptionKey.parse(key, CLUSTER).toString()).toList();
-        for (GossipDiscovery node : some) {
+        for (RunningNode node : some) {
             Await.until(
                     node + " uses " + marks,
-                    () -> NodeAccess.inspect(node).encryption().keys().equals(marks),
-                    NodeAccess.inspect(node)::encryption);
+                    () -> node.diagnostics().encryption().keys().equals(marks),
+                    node.diagnostics()::encryption);
         }
-        for (GossipDiscovery node : nodes) {
+        for (RunningNode node : nodes) {
             some.forEach(changed -> node.checkNow(changed.self().address()));
         }
     }
 
     /** Waits until a node names exactly these others, which have not the same last key. */
-    private static void awaitBehind(GossipDiscovery node, GossipDiscovery... others) {
+    private static void awaitBehind(RunningNode node, GossipDiscovery... others) {
         List<Address> addresses = Stream.of(others).map(other -> other.self().address()).toList();
         Await.until(
                 node + " names " + addresses,
-                () ->
-                        NodeAccess.inspect(node)
-                                .encryption()
-                                .membersWithoutLastKey()
-                                .equals(addresses),
-                NodeAccess.inspect(node)::encryption);
+                () -> node.diagnostics().encryption().membersWithoutLastKey().equals(addresses),
+                node.diagnostics()::encryption);
     }
 
     /** Returns how many packets could not be read because of their key. */
@@ -214,7 +209,7 @@ class KeyChangeTest {
     private void assertNothingHappened() {
         Instance news = nodes.get(1).registered().get(0);
         int version = Integer.parseInt(news.version());
-        for (GossipDiscovery node : nodes) {
+        for (RunningNode node : nodes) {
             Await.until("news arrive at " + node, () -> version(node, news) > version);
         }
         assertThat(changes.ofMembership()).isEmpty();

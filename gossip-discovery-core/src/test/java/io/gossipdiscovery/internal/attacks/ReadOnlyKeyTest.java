@@ -6,11 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.attacks.TappedNetwork.Sent;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
@@ -69,7 +68,7 @@ class ReadOnlyKeyTest {
                             1, 1, 1, 1, true, List.of(new Message.Published("e", new byte[1]))));
 
     private final TappedCluster cluster = new TappedCluster(KEY, 2);
-    private final GossipDiscovery node = cluster.node(1);
+    private final RunningNode node = cluster.node(1);
     private final Address address = node.self().address();
 
     @AfterEach
@@ -91,7 +90,7 @@ class ReadOnlyKeyTest {
     void noNodeStartsWithIt() {
         NodeConfig config = NodeConfig.local().bind("127.0.0.1", 0).key(READ_ONLY);
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> NodeAccess.start(config))
+                .isThrownBy(() -> RunningNode.start(config))
                 .withMessageContaining("is a read-only key");
     }
 
@@ -190,7 +189,7 @@ class ReadOnlyKeyTest {
                 .allMatch(member -> member.status().isLive() && member.instances().isEmpty())
                 .extracting(Member::id)
                 .containsExactlyInAnyOrder(node.self(), cluster.node(2).self());
-        assertThat(NodeAccess.inspect(node).history())
+        assertThat(node.diagnostics().history())
                 .noneMatch(entry -> entry.kind() == HistoryEntry.Kind.PUBLISHED);
         assertThat(cluster.network.recorded())
                 .filteredOn(it -> !PacketCipher.isRefusal(ByteBuffer.wrap(it.bytes())))

@@ -34,7 +34,7 @@ final class TappedCluster implements AutoCloseable {
     final TappedNetwork network = new TappedNetwork();
     final MemberChanges changes = new MemberChanges();
     private final String key;
-    private final Map<Integer, GossipDiscovery> nodes = new TreeMap<>();
+    private final Map<Integer, RunningNode> nodes = new TreeMap<>();
 
     /**
      * Starts nodes with the numbers 1 to {@code size}.
@@ -54,15 +54,15 @@ final class TappedCluster implements AutoCloseable {
         NodeConfig config =
                 NodeConfig.local().cluster(NAME).bind("127.0.0.1", port).probe(PROBE).key(key);
         List<Address> seeds = nodes.values().stream().map(n -> n.self().address()).toList();
-        nodes.put(number, RunningNode.start(config, () -> seeds, network, changes));
+        nodes.put(number, RunningNode.start(config, List.of(() -> seeds), network, changes));
     }
 
-    GossipDiscovery node(int number) {
+    RunningNode node(int number) {
         return nodes.get(number);
     }
 
     /** Returns the nodes that run, in the order of their numbers. */
-    List<GossipDiscovery> nodes() {
+    List<RunningNode> nodes() {
         return nodes.values().stream().filter(GossipDiscovery::isRunning).toList();
     }
 

@@ -7,13 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
 import io.gossipdiscovery.internal.node.Nodes;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Holding;
@@ -35,8 +34,8 @@ class HeldInstancesTest {
 
     @RegisterExtension final Nodes nodes = new Nodes();
 
-    private final GossipDiscovery holder = start(config());
-    private final GossipDiscovery other = start(withHolderAsSeed());
+    private final RunningNode holder = start(config());
+    private final RunningNode other = start(withHolderAsSeed());
 
     @Test
     void anInstanceOutlivesItsHolderAndIsNotDrainedWithIt() {
@@ -50,7 +49,7 @@ class HeldInstancesTest {
                 "it is an orphan",
                 () -> other.catalog().all("db").stream().anyMatch(CatalogEntry::isOrphan));
         assertThat(other.route("db").instances()).containsExactly(DB);
-        assertThat(NodeAccess.inspect(other).endedInstances()).isEmpty();
+        assertThat(other.diagnostics().endedInstances()).isEmpty();
         assertThatIllegalStateException().isThrownBy(() -> holder.held().hold(DB, Holding.BESIDE));
     }
 
@@ -103,17 +102,15 @@ class HeldInstancesTest {
 
         Await.until("the holder has dropped it", () -> holder.held().all().isEmpty());
         awaitListed(holder, "db");
-        Await.until(
-                "the end is recorded",
-                () -> !NodeAccess.inspect(holder).endedInstances().isEmpty());
-        assertThat(NodeAccess.inspect(holder).endedInstances())
+        Await.until("the end is recorded", () -> !holder.diagnostics().endedInstances().isEmpty());
+        assertThat(holder.diagnostics().endedInstances())
                 .extracting(EndedInstance::instance)
                 .containsExactly(DB);
 
         holder.held().hold(DB, Holding.ELSEWHERE);
 
         awaitListed(other, "db", "db-1");
-        Await.until("it runs again", () -> NodeAccess.inspect(holder).endedInstances().isEmpty());
+        Await.until("it runs again", () -> holder.diagnostics().endedInstances().isEmpty());
     }
 
     @Test
@@ -125,14 +122,14 @@ class HeldInstancesTest {
                             Holding.ELSEWHERE);
         }
         awaitAllKnown(holder, other);
-        GossipDiscovery late = start(withHolderAsSeed());
+        RunningNode late = start(withHolderAsSeed());
 
         Await.until("it has all", () -> late.catalog().all("db").size() == 2048);
         assertThat(new NodeClient(withHolderAsSeed()).catalog().all("db")).hasSize(2048);
     }
 
-    private GossipDiscovery start(NodeConfig config) {
-        return nodes.add(NodeAccess.start(config));
+    private RunningNode start(NodeConfig config) {
+        return nodes.add(RunningNode.start(config));
     }
 
     private NodeConfig withHolderAsSeed() {

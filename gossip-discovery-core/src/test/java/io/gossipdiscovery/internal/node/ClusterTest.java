@@ -8,7 +8,6 @@ import static io.gossipdiscovery.internal.node.Nodes.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.report.Explanation;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
@@ -39,15 +38,15 @@ class ClusterTest {
 
     @Test
     void nodesFindEachOtherAndTheirServices() {
-        GossipDiscovery one = nodes.start();
+        RunningNode one = nodes.start();
         one.register(instance("cart", "1"));
-        GossipDiscovery two = nodes.start(one);
-        GossipDiscovery three = nodes.start(one);
+        RunningNode two = nodes.start(one);
+        RunningNode three = nodes.start(one);
         two.joined().join();
         two.register(instance("cart", "2"));
         three.register(instance("stock", "3"));
         awaitAllKnown(one, two, three);
-        for (GossipDiscovery node : List.of(one, two, three)) {
+        for (RunningNode node : List.of(one, two, three)) {
             awaitListed(node, "cart", "1", "2");
             awaitListed(node, "stock", "3");
             assertThat(node.members().get(0).id()).as("itself first").isEqualTo(node.self());
@@ -56,8 +55,8 @@ class ClusterTest {
 
     @Test
     void changesOfAnInstanceArriveEverywhere() {
-        GossipDiscovery one = nodes.start();
-        GossipDiscovery two = nodes.start(one);
+        RunningNode one = nodes.start();
+        RunningNode two = nodes.start(one);
         Instance cart = instance("cart", "1");
         one.register(cart);
         awaitListed(two, "cart", "1");
@@ -74,8 +73,8 @@ class ClusterTest {
 
     @Test
     void metadataTooLargeForUdpIsSentByTcp() {
-        GossipDiscovery one = nodes.start();
-        GossipDiscovery two = nodes.start(one);
+        RunningNode one = nodes.start();
+        RunningNode two = nodes.start(one);
         Map<String, String> much = new TreeMap<>();
         for (int i = 0; i < 4; i++) {
             much.put("key" + i, "v".repeat(1000));
@@ -90,8 +89,8 @@ class ClusterTest {
 
     @Test
     void aNodeThatLeavesIsRemovedFromTheCatalog() {
-        GossipDiscovery one = nodes.start();
-        GossipDiscovery two = nodes.start(one);
+        RunningNode one = nodes.start();
+        RunningNode two = nodes.start(one);
         two.register(instance("cart", "2"));
         awaitAllKnown(one, two);
         awaitListed(one, "cart", "2");
@@ -103,11 +102,11 @@ class ClusterTest {
 
     @Test
     void aWatcherOfMembersGetsTheLatestMembers() {
-        GossipDiscovery one = nodes.start();
+        RunningNode one = nodes.start();
         AtomicReference<List<Member>> latest = new AtomicReference<>();
         one.watch(one::members, latest::set, task -> new Thread(task).start());
-        GossipDiscovery two = nodes.start(one);
-        GossipDiscovery three = nodes.start(one);
+        RunningNode two = nodes.start(one);
+        RunningNode three = nodes.start(one);
         awaitAllKnown(one, two, three);
         three.leave(Duration.ofSeconds(30)).join();
         awaitStatus(one, three.self().address(), MemberStatus.LEFT);
@@ -116,9 +115,9 @@ class ClusterTest {
 
     @Test
     void aNodeThatStopsWithoutLeavingIsDeclaredDead() {
-        GossipDiscovery one = nodes.start();
-        GossipDiscovery two = nodes.start(one);
-        GossipDiscovery three = nodes.start(one);
+        RunningNode one = nodes.start();
+        RunningNode two = nodes.start(one);
+        RunningNode three = nodes.start(one);
         two.register(instance("cart", "2"));
         awaitAllKnown(one, two, three);
         awaitListed(one, "cart", "2");
@@ -126,23 +125,23 @@ class ClusterTest {
         awaitStatus(one, two.self().address(), MemberStatus.DEAD);
         awaitStatus(three, two.self().address(), MemberStatus.DEAD);
         awaitListed(one, "cart");
-        Explanation why = NodeAccess.inspect(one).explain(two.self().address());
+        Explanation why = one.diagnostics().explain(two.self().address());
         assertThat(why.steps())
                 .extracting(Explanation.Step::kind)
                 .contains(Explanation.Kind.SUSPECTED, Explanation.Kind.DECLARED_DEAD);
         assertThat(why.toString()).startsWith(two.self() + " is DEAD");
-        assertThat(NodeAccess.inspect(one).explain(three.self().address()).steps()).isEmpty();
+        assertThat(one.diagnostics().explain(three.self().address()).steps()).isEmpty();
     }
 
     @Test
     void aRestartAtTheSamePortHasAHigherGeneration() {
-        GossipDiscovery one = nodes.start();
-        GossipDiscovery two = nodes.start(one);
+        RunningNode one = nodes.start();
+        RunningNode two = nodes.start(one);
         two.register(instance("cart", "before"));
         awaitListed(one, "cart", "before");
         NodeId before = two.self();
         two.close();
-        GossipDiscovery again =
+        RunningNode again =
                 nodes.startWith(
                         config ->
                                 config.bind("127.0.0.1", before.address().port())
@@ -157,8 +156,8 @@ class ClusterTest {
 
     @Test
     void nodesOfAnotherClusterAreIgnored() {
-        GossipDiscovery one = nodes.start();
-        GossipDiscovery other =
+        RunningNode one = nodes.start();
+        RunningNode other =
                 nodes.startWith(
                         config -> config.cluster("other").seeds(one.self().address().toString()));
         other.register(instance("cart", "other"));
@@ -170,21 +169,22 @@ class ClusterTest {
 
     @Test
     void seedsMayIncludeTheNodeItself() {
-        GossipDiscovery one = nodes.start();
+        RunningNode one = nodes.start();
         Address own = new Address(one.self().address().high(), one.self().address().low(), 1);
-        GossipDiscovery two =
+        RunningNode two =
                 nodes.add(
-                        NodeAccess.start(
-                                NodeAccess.inspect(one).config(),
-                                () -> List.of(one.self().address(), own.withPort(2))));
+                        RunningNode.start(
+                                one.diagnostics().config(),
+                                List.of(() -> List.of(one.self().address(), own.withPort(2))),
+                                Network.SOCKETS));
         awaitAllKnown(one, two);
     }
 
     @Test
     void manyNodesRunInOneJvm() {
-        GossipDiscovery first = nodes.start();
+        RunningNode first = nodes.start();
         first.register(instance("cart", "0"));
-        GossipDiscovery[] all = new GossipDiscovery[24];
+        RunningNode[] all = new RunningNode[24];
         String[] ids = new String[all.length];
         all[0] = first;
         ids[0] = "0";
@@ -194,7 +194,7 @@ class ClusterTest {
             all[i].register(instance("cart", ids[i]));
         }
         awaitAllKnown(all);
-        for (GossipDiscovery node : all) {
+        for (RunningNode node : all) {
             awaitListed(node, "cart", ids);
         }
     }
@@ -202,8 +202,8 @@ class ClusterTest {
     @Test
     void afterAPauseANodeReadsPacketsBeforeItSuspectsOthers() {
         Stall stall = new Stall();
-        GossipDiscovery one = nodes.start();
-        GossipDiscovery two = nodes.start(one, stall);
+        RunningNode one = nodes.start();
+        RunningNode two = nodes.start(one, stall);
         awaitAllKnown(one, two);
         stall.asked = true;
         awaitStatus(one, two.self().address(), MemberStatus.SUSPECT);

@@ -4,7 +4,6 @@ import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.SettingsComparison;
 import io.gossipdiscovery.internal.report.SettingsComparison.Difference;
@@ -23,9 +22,9 @@ class CompareSettingsTest {
 
     @Test
     void theNodeThatDiffersIsNamed() {
-        GossipDiscovery one = start();
-        GossipDiscovery two = start(one.self().address().toString());
-        GossipDiscovery three =
+        RunningNode one = start();
+        RunningNode two = start(one.self().address().toString());
+        RunningNode three =
                 nodes.startWith(
                         config ->
                                 config.key(KEY)
@@ -37,7 +36,7 @@ class CompareSettingsTest {
         three.diagnostics().addSetting("library", "1");
 
         SettingsComparison settings =
-                NodeAccess.inspect(one).compareSettings(Duration.ofMinutes(1)).join();
+                one.diagnostics().compareSettings(Duration.ofMinutes(1)).join();
         assertThat(settings.members()).hasSize(3);
         assertThat(settings.missing()).isEmpty();
         assertThat(settings.differences())
@@ -54,11 +53,11 @@ class CompareSettingsTest {
         assertThat(settings.toString()).doesNotContain(KEY);
     }
 
-    private GossipDiscovery start(String... seeds) {
+    private RunningNode start(String... seeds) {
         return nodes.startWith(config -> config.key(KEY).seeds(seeds));
     }
 
-    private static String name(GossipDiscovery node) {
+    private static String name(RunningNode node) {
         return node.self().address().toString();
     }
 }

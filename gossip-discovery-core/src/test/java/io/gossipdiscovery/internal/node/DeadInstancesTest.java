@@ -72,7 +72,8 @@ class DeadInstancesTest {
 
     private GossipDiscovery start(List<Address> seeds) {
         return nodes.add(
-                RunningNode.start(NodeConfig.local().cluster("test"), () -> seeds, new Firewall()));
+                RunningNode.start(
+                        NodeConfig.local().cluster("test"), List.of(() -> seeds), new Firewall()));
     }
 
     /**

@@ -7,7 +7,6 @@ import static io.gossipdiscovery.internal.node.Nodes.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
@@ -40,7 +39,7 @@ class GossipDiscoveryTest {
 
     @Test
     void aStartedNodeKnowsItself() {
-        GossipDiscovery node = nodes.start();
+        RunningNode node = nodes.start();
         assertThat(node.members()).extracting(Member::id).containsExactly(node.self());
         assertThat(node.self().address().host()).isEqualTo("127.0.0.1");
         assertThat(node.diagnostics().localHealth()).isZero();
@@ -51,7 +50,7 @@ class GossipDiscoveryTest {
 
     @Test
     void registeringTheSameIdReplaces() {
-        GossipDiscovery node = nodes.start();
+        RunningNode node = nodes.start();
         node.register(instance("cart", "1"));
         node.register(instance("CART", "1").withVersion("2"));
         assertThat(node.registered())
@@ -61,7 +60,7 @@ class GossipDiscoveryTest {
 
     @Test
     void moreThanTheLimitsIsRefusedAndChangesNothing() {
-        GossipDiscovery node = nodes.start();
+        RunningNode node = nodes.start();
         for (int i = 0; i < Limits.INSTANCES; i++) {
             node.register(instance("cart", "" + i));
         }
@@ -73,7 +72,7 @@ class GossipDiscoveryTest {
 
     @Test
     void severalInstancesAreReplacedTogetherOrNotAtAll() {
-        GossipDiscovery node = nodes.start();
+        RunningNode node = nodes.start();
         Instance cart = instance("cart", "1");
         Instance stock = instance("stock", "1");
         node.register(cart);
@@ -94,7 +93,7 @@ class GossipDiscoveryTest {
     @Test
     void registrationsInQuickSuccessionAreSentTogether() {
         Gate gate = new Gate();
-        GossipDiscovery node = nodes.start(gate);
+        RunningNode node = nodes.start(gate);
         long before = version(node);
         node.register(instance("cart", "0"));
         Await.until("the event loop is blocked", () -> gate.isReached);
@@ -108,18 +107,18 @@ class GossipDiscoveryTest {
 
     @Test
     void joinedCompletesOutsideTheEventLoop() {
-        GossipDiscovery one = nodes.start();
+        RunningNode one = nodes.start();
         assertThat(one.joined()).isNotDone();
         CompletableFuture<String> thread =
                 one.joined().thenApply(none -> Thread.currentThread().getName());
-        GossipDiscovery two = nodes.start(one);
+        RunningNode two = nodes.start(one);
         assertThat(thread.join()).isNotEqualTo("gossip-" + one.self().address().port());
         two.joined().join();
     }
 
     @Test
     void watchersGetTheLatestCatalog() {
-        GossipDiscovery node = nodes.start();
+        RunningNode node = nodes.start();
         List<Catalog> seen = new CopyOnWriteArrayList<>();
         node.watch(seen::add);
         Await.until("the first call", () -> seen.size() == 1);
@@ -131,7 +130,7 @@ class GossipDiscoveryTest {
 
     @Test
     void aWatcherThatHangsDelaysNothingElse() {
-        GossipDiscovery one = nodes.start();
+        RunningNode one = nodes.start();
         CountDownLatch hung = new CountDownLatch(1);
         CountDownLatch over = new CountDownLatch(1);
         one.watch(
@@ -143,7 +142,7 @@ class GossipDiscoveryTest {
         CountDownLatch elsewhere = new CountDownLatch(2);
         one.watch(one::catalog, catalog -> elsewhere.countDown(), task -> new Thread(task).start());
         Await.until("the first call", () -> elsewhere.getCount() < 2);
-        GossipDiscovery two = nodes.start(one);
+        RunningNode two = nodes.start(one);
         two.register(instance("cart", "2"));
         awaitAllKnown(one, two);
         awaitListed(one, "cart", "2");
@@ -162,8 +161,8 @@ class GossipDiscoveryTest {
                         throw new IllegalStateException("on purpose: the test of a bad instrument");
                     }
                 };
-        GossipDiscovery one = nodes.start(bad);
-        GossipDiscovery two = nodes.start(one);
+        RunningNode one = nodes.start(bad);
+        RunningNode two = nodes.start(one);
         awaitAllKnown(one, two);
         assertThat(one.diagnostics().counters().get("failures"))
                 .isPositive()
@@ -172,14 +171,14 @@ class GossipDiscoveryTest {
 
     @Test
     void aClosedNodeStillReturnsTheLastCatalog() {
-        GossipDiscovery one = nodes.start();
-        GossipDiscovery two = nodes.start(one);
+        RunningNode one = nodes.start();
+        RunningNode two = nodes.start(one);
         // Windows counts CPU time in steps of 16 ms, so the node needs some work.
         Await.until(
                 "it has used CPU time",
                 () -> {
                     one.register(instance("busy", "1").withVersion(UUID.randomUUID().toString()));
-                    return NodeAccess.inspect(one).cpuTime().toNanos() > 0;
+                    return one.diagnostics().cpuTime().toNanos() > 0;
                 });
         two.register(instance("cart", "2"));
         awaitListed(one, "cart", "2");
@@ -198,7 +197,7 @@ class GossipDiscoveryTest {
 
     @Test
     void closeReleasesPortAndThreads() throws IOException {
-        GossipDiscovery node = nodes.start();
+        RunningNode node = nodes.start();
         node.watch(catalog -> {});
         Address address = node.self().address();
         node.close();
@@ -216,7 +215,7 @@ class GossipDiscoveryTest {
 
     @Test
     void aWatcherMayCloseItsNode() {
-        GossipDiscovery node = nodes.start();
+        RunningNode node = nodes.start();
         CountDownLatch closed = new CountDownLatch(1);
         node.watch(
                 catalog -> {
@@ -232,7 +231,7 @@ class GossipDiscoveryTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aWatcherMayWaitForItsNodeToLeave(boolean direct) {
-        GossipDiscovery node = nodes.start();
+        RunningNode node = nodes.start();
         CountDownLatch left = new CountDownLatch(1);
         Consumer<Catalog> leaver =
                 catalog -> {
@@ -253,7 +252,7 @@ class GossipDiscoveryTest {
 
     @Test
     void closeEndsTheWaitForOtherNodes() {
-        GossipDiscovery node = nodes.start();
+        RunningNode node = nodes.start();
         CompletableFuture<Void> joined = node.joined();
         node.close();
         assertThat(joined).isCompletedExceptionally();
@@ -261,7 +260,7 @@ class GossipDiscoveryTest {
 
     @Test
     void aNodeWithoutPeersCanLeave() {
-        GossipDiscovery node = nodes.start();
+        RunningNode node = nodes.start();
         CompletableFuture<Void> left = node.leave(Duration.ofSeconds(30));
         assertThat(node.leave(Duration.ofSeconds(30))).succeedsWithin(Duration.ofSeconds(20));
         assertThat(left).succeedsWithin(Duration.ofSeconds(20));
@@ -271,7 +270,7 @@ class GossipDiscoveryTest {
     @Test
     void leaveEndsAfterItsTimeout() {
         Gate gate = new Gate();
-        GossipDiscovery node = nodes.start(gate);
+        RunningNode node = nodes.start(gate);
         node.register(instance("cart", "1"));
         Await.until("the event loop is blocked", () -> gate.isReached);
         CompletableFuture<Void> left = node.leave(Duration.ofMillis(1));
@@ -280,7 +279,7 @@ class GossipDiscoveryTest {
         assertThat(left).succeedsWithin(Duration.ofSeconds(20));
     }
 
-    private static long version(GossipDiscovery node) {
+    private static long version(RunningNode node) {
         return node.members().get(0).metadata().orElseThrow().version();
     }
 

@@ -147,7 +147,7 @@ class HostileInputTest {
         return nodes.add(
                 RunningNode.start(
                         config,
-                        List::of,
+                        List.of(),
                         Network.sockets(TcpLimits.DEFAULT.withFrameTimeout(frameTimeout))));
     }
 

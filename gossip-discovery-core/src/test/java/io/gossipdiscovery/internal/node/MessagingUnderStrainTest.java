@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.catalog.MemberCatalog;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
@@ -25,7 +24,7 @@ class MessagingUnderStrainTest {
     private static final byte[] NOTHING = {};
 
     @RegisterExtension final Nodes nodes = new Nodes();
-    private final GossipDiscovery one = nodes.start();
+    private final RunningNode one = nodes.start();
     private final AtomicInteger received = new AtomicInteger();
     private final AtomicInteger losses = new AtomicInteger();
 
@@ -40,7 +39,7 @@ class MessagingUnderStrainTest {
     @Test
     void aJobThatPublishesAndLeavesAtOnceLosesNothing() {
         countEvents();
-        GossipDiscovery job = nodes.start(one);
+        RunningNode job = nodes.start(one);
 
         for (int i = 0; i < 5_000; i++) {
             job.messaging().publish("test", new byte[20]);
@@ -64,7 +63,7 @@ class MessagingUnderStrainTest {
                     }
                 };
         // Its event loop sends nothing during the burst.
-        GossipDiscovery publisher = nodes.start(one, slowAtFirst);
+        RunningNode publisher = nodes.start(one, slowAtFirst);
         Nodes.awaitAllKnown(one, publisher);
         publisher.messaging().publish("other", NOTHING);
         isSlow.join();
@@ -122,7 +121,7 @@ class MessagingUnderStrainTest {
         one.messaging().publish("test", NOTHING);
 
         Await.until("the event arrives", () -> received.get() == 1);
-        assertThat(NodeAccess.inspect(one).compareSettings(LONG).join()).isNotNull();
+        assertThat(one.diagnostics().compareSettings(LONG).join()).isNotNull();
     }
 
     @Test

@@ -26,21 +26,21 @@ public final class Nodes implements AfterEachCallback {
     private final List<GossipDiscovery> nodes = new ArrayList<>();
 
     /** Starts a node without seeds on any free port. */
-    GossipDiscovery start(SwimListener... instruments) {
+    RunningNode start(SwimListener... instruments) {
         return startWith(config -> config, instruments);
     }
 
     /** Starts a node with another one as its seed. */
-    GossipDiscovery start(GossipDiscovery seed, SwimListener... instruments) {
+    RunningNode start(GossipDiscovery seed, SwimListener... instruments) {
         return startWith(config -> config.seeds(seed.self().address().toString()), instruments);
     }
 
-    GossipDiscovery startWith(UnaryOperator<NodeConfig> differences, SwimListener... instruments) {
+    RunningNode startWith(UnaryOperator<NodeConfig> differences, SwimListener... instruments) {
         NodeConfig config = NodeConfig.local().cluster("test").bind("127.0.0.1", 0);
         return add(RunningNode.start(differences.apply(config), instruments));
     }
 
-    public GossipDiscovery add(GossipDiscovery node) {
+    public <T extends GossipDiscovery> T add(T node) {
         nodes.add(node);
         return node;
     }

@@ -4,7 +4,6 @@ import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.transport.Await;
@@ -29,9 +28,9 @@ class PeerSearchTest {
 
     @Test
     void aFileThatIsWrittenLaterLeadsToTheCluster(@TempDir Path directory) throws IOException {
-        GossipDiscovery one = nodes.start();
+        RunningNode one = nodes.start();
         Path file = directory.resolve("seeds");
-        GossipDiscovery two = nodes.startWith(config -> config.seeds("file:" + file));
+        RunningNode two = nodes.startWith(config -> config.seeds("file:" + file));
         Files.writeString(file, one.self().address().toString());
         awaitAllKnown(one, two);
     }
@@ -42,10 +41,10 @@ class PeerSearchTest {
         try (ServerSocket free = new ServerSocket(0)) {
             port = free.getLocalPort();
         }
-        GossipDiscovery other = nodes.startWith(config -> config.cluster("other"));
+        RunningNode other = nodes.startWith(config -> config.cluster("other"));
         String stranger = other.self().address().toString();
         String gone = "127.0.0.1:" + port;
-        GossipDiscovery node = nodes.startWith(config -> config.seeds(gone, stranger));
+        RunningNode node = nodes.startWith(config -> config.seeds(gone, stranger));
         Await.until(
                 "both reasons are known",
                 () ->
@@ -63,7 +62,7 @@ class PeerSearchTest {
 
     @Test
     void aNodeWithoutPeersAsksAgainAfterAFailure() {
-        GossipDiscovery one = nodes.start();
+        RunningNode one = nodes.start();
         AtomicInteger calls = new AtomicInteger();
         SeedSource unreliable =
                 () -> {
@@ -77,7 +76,7 @@ class PeerSearchTest {
 
     @Test
     void aSourceThatHangsBlocksNeitherStartNorJoinNorClose() {
-        GossipDiscovery one = nodes.start();
+        RunningNode one = nodes.start();
         CountDownLatch called = new CountDownLatch(1);
         CompletableFuture<String> end = new CompletableFuture<>();
         SeedSource hanging =
@@ -92,11 +91,11 @@ class PeerSearchTest {
                 };
         SeedSource known = Seeds.parse(one.self().address().toString());
 
-        GossipDiscovery two = start(hanging, known);
+        RunningNode two = start(hanging, known);
 
         awaitAllKnown(one, two);
         Await.until("it hangs", () -> called.getCount() == 0);
-        assertThat(NodeAccess.inspect(two).seeds().get(0).failure()).isEqualTo("no answer yet");
+        assertThat(two.diagnostics().seeds().get(0).failure()).isEqualTo("no answer yet");
         two.close();
         assertThat(two.isRunning()).isFalse();
         assertThat(end.join()).isEqualTo("interrupted");
@@ -104,14 +103,14 @@ class PeerSearchTest {
 
     @Test
     void aNameLeadsToTheCluster() {
-        GossipDiscovery one = nodes.start();
+        RunningNode one = nodes.start();
         String seed = "localhost:" + one.self().address().port();
-        GossipDiscovery two = nodes.startWith(config -> config.seeds(seed));
+        RunningNode two = nodes.startWith(config -> config.seeds(seed));
         awaitAllKnown(one, two);
     }
 
-    private GossipDiscovery start(SeedSource... seeds) {
+    private RunningNode start(SeedSource... seeds) {
         NodeConfig config = NodeConfig.local().cluster("test").bind("127.0.0.1", 0);
-        return nodes.add(NodeAccess.start(config, seeds));
+        return nodes.add(RunningNode.start(config, List.of(seeds), Network.SOCKETS));
     }
 }

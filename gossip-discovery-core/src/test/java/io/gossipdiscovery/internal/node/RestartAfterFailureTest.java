@@ -137,7 +137,7 @@ class RestartAfterFailureTest {
         return nodes.add(
                 RunningNode.start(
                         NodeConfig.local().cluster("test").bind("127.0.0.1", 0),
-                        seeds,
+                        List.of(seeds),
                         network,
                         failing));
     }

@@ -11,7 +11,6 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.transport.Await;
-import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.messaging.Messaging;
 
 import org.junit.jupiter.api.AfterEach;
@@ -176,7 +175,7 @@ class SharedThreadsTest {
                 };
         SeedSource working = () -> List.of(one.self().address());
         NodeConfig config = NodeConfig.local().cluster("test").bind("127.0.0.1", 0);
-        Seeds seeds = new Seeds(List.of(blocking, working));
+        List<SeedSource> seeds = List.of(blocking, working);
 
         awaitAllKnown(one, nodes.add(RunningNode.start(config, seeds, Network.SOCKETS)));
     }

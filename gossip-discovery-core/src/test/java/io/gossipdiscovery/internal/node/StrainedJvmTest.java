@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.config.StartFailedException;
 import io.gossipdiscovery.config.StartFailedException.Reason;
 import io.gossipdiscovery.internal.client.NodeClient;
@@ -55,7 +54,7 @@ class StrainedJvmTest {
 
     @Test
     void aNodeWorksAgainAfterTheHeapWasFull() throws Exception {
-        GossipDiscovery peer = nodes.start();
+        RunningNode peer = nodes.start();
         // Shows that the other node announces its instance, receives packets and learns of changes.
         peer.messaging()
                 .answer(
@@ -90,11 +89,11 @@ class StrainedJvmTest {
         run(limited, FewFiles.class, "-Xmx32m", nodes.start());
     }
 
-    private void run(Class<?> main, String option, GossipDiscovery seed) throws Exception {
+    private void run(Class<?> main, String option, RunningNode seed) throws Exception {
         run(List.of(), main, option, seed);
     }
 
-    private void run(List<String> launcher, Class<?> main, String option, GossipDiscovery seed)
+    private void run(List<String> launcher, Class<?> main, String option, RunningNode seed)
             throws Exception {
         Path output = folder.resolve("output");
         List<String> command = new ArrayList<>(launcher);
@@ -121,14 +120,14 @@ class StrainedJvmTest {
         }
     }
 
-    private static GossipDiscovery start(String seed) {
+    private static RunningNode start(String seed) {
         return RunningNode.start(
                 NodeConfig.local().cluster("test").bind("127.0.0.1", 0).seeds(seed));
     }
 
     static final class Strangers {
         public static void main(String[] arguments) throws Exception {
-            GossipDiscovery node = start(arguments[0]);
+            RunningNode node = start(arguments[0]);
             Address address = node.self().address();
             byte[] frame = Frame.PACKET.wrap(ByteBuffer.allocate(256 * 1024)).array();
             List<Socket> sockets = new ArrayList<>();
@@ -150,7 +149,7 @@ class StrainedJvmTest {
     /** Netty's global executor has a thread that would delay the end of the JVM. */
     static final class Closing {
         public static void main(String[] arguments) throws Exception {
-            GossipDiscovery node = start(arguments[0]);
+            RunningNode node = start(arguments[0]);
             Await.until(
                     "it has used TCP",
                     () -> node.diagnostics().counters().get("lifelines.opened") > 0);
@@ -165,7 +164,7 @@ class StrainedJvmTest {
     static final class FewFiles {
         public static void main(String[] arguments) throws Exception {
             NodeConfig config = NodeConfig.local().cluster("test");
-            try (GossipDiscovery first = NodeAccess.start(config)) {
+            try (RunningNode first = RunningNode.start(config)) {
                 // Loads the classes of a start and of its failure, which needs file descriptors.
                 NodeConfig taken = config.bind("127.0.0.1", first.self().address().port());
                 assertThat(failureOfStart(taken)).isEqualTo(Reason.PORT_TAKEN);
@@ -192,7 +191,7 @@ class StrainedJvmTest {
 
         private static Reason failureOfStart(NodeConfig config) {
             try {
-                NodeAccess.start(config).close();
+                RunningNode.start(config).close();
                 return null;
             } catch (StartFailedException e) {
                 return e.reason();
@@ -205,11 +204,11 @@ class StrainedJvmTest {
             for (int i = 0; i < 2; i++) {
                 ForkJoinPool.commonPool().execute(new Semaphore(0)::acquireUninterruptibly);
             }
-            GossipDiscovery node = start(arguments[0]);
+            RunningNode node = start(arguments[0]);
             node.joined().get(30, TimeUnit.SECONDS);
             node.register(Nodes.instance("strained", "1"));
             node.awaitVisible(1, LONG).get(30, TimeUnit.SECONDS);
-            NodeAccess.inspect(node).compareSettings(LONG).get(30, TimeUnit.SECONDS);
+            node.diagnostics().compareSettings(LONG).get(30, TimeUnit.SECONDS);
             node.drain(LONG).get(30, TimeUnit.SECONDS);
             node.leave(LONG).get(30, TimeUnit.SECONDS);
         }
@@ -222,7 +221,7 @@ class StrainedJvmTest {
         private static Object[] ballast;
 
         public static void main(String[] arguments) {
-            GossipDiscovery node = start(arguments[0]);
+            RunningNode node = start(arguments[0]);
             node.register(Nodes.instance("strained", "1"));
             awaitWorking(node, "before");
             for (int round = 0; round < 2; round++) {
@@ -247,7 +246,7 @@ class StrainedJvmTest {
             ballast = null;
         }
 
-        private static void awaitWorking(GossipDiscovery node, String service) {
+        private static void awaitWorking(RunningNode node, String service) {
             Await.until(
                     "the node learns of " + service,
                     () -> {

@@ -4,7 +4,6 @@ import static io.gossipdiscovery.internal.node.Nodes.instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Instance;
 
@@ -16,17 +15,16 @@ class UnreachableInstancesTest {
 
     @Test
     void aCallerReportsAnUnreachableInstanceToItsNode() {
-        GossipDiscovery stock = nodes.start();
-        GossipDiscovery cart = nodes.start(stock);
+        RunningNode stock = nodes.start();
+        RunningNode cart = nodes.start(stock);
         Instance wrong = Instance.of("stock", "1", "10.9.9.9", 1);
         stock.register(wrong);
         stock.register(instance("stock", "2"));
         Nodes.awaitListed(cart, "stock", "1", "2");
         assertThat(stock.diagnostics().unreachableInstances()).isEmpty();
 
-        NodeAccess.inspect(cart)
-                .reportUnreachable(stock.self(), Instance.of("stock", "9", "1.2.3.4", 5));
-        NodeAccess.inspect(cart).reportUnreachable(stock.self(), wrong);
+        cart.diagnostics().reportUnreachable(stock.self(), Instance.of("stock", "9", "1.2.3.4", 5));
+        cart.diagnostics().reportUnreachable(stock.self(), wrong);
         Await.until("stock knows", () -> !stock.diagnostics().unreachableInstances().isEmpty());
         assertThat(stock.diagnostics().unreachableInstances()).containsExactly(wrong);
 

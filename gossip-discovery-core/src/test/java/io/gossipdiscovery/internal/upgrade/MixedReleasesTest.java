@@ -2,11 +2,9 @@ package io.gossipdiscovery.internal.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
-import io.gossipdiscovery.internal.node.NodeAccess;
 import io.gossipdiscovery.internal.node.Nodes;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.history.IncompatiblePeerLogger;
@@ -22,7 +20,6 @@ import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
-import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
 
@@ -60,8 +57,8 @@ class MixedReleasesTest {
 
     @Test
     void anEncryptedClusterWorksWithALaterRelease() throws IOException {
-        GossipDiscovery old = start(KEY, Network.SOCKETS);
-        GossipDiscovery later = start(KEY, pretending(new WireVersions(1, 2), KEY), address(old));
+        RunningNode old = start(KEY, Network.SOCKETS);
+        RunningNode later = start(KEY, pretending(new WireVersions(1, 2), KEY), address(old));
         old.register(Nodes.instance("orders", "old"));
         later.register(Nodes.instance("orders", "later"));
 
@@ -78,8 +75,8 @@ class MixedReleasesTest {
     @ValueSource(booleans = {true, false})
     void aConflictIsLoggedOnceOnBothSides(boolean hasKey) {
         String key = hasKey ? KEY : "plain";
-        GossipDiscovery seed = start(key, pretending(LATER, key));
-        GossipDiscovery joiner = start(key, pretending(LATER, key), address(seed));
+        RunningNode seed = start(key, pretending(LATER, key));
+        RunningNode joiner = start(key, pretending(LATER, key), address(seed));
 
         Await.until(
                 "several packets",
@@ -92,13 +89,13 @@ class MixedReleasesTest {
                         "Cannot exchange packets with " + address(joiner) + ": " + CONFLICT);
         assertThat(joiner.diagnostics().explainSeeds())
                 .containsExactly(address(seed) + " (" + CONFLICT + ")");
-        assertThat(NodeAccess.inspect(seed).activity().rejections())
+        assertThat(seed.diagnostics().activity().rejections())
                 .anyMatch(it -> it.reason().equals("VERSION"));
     }
 
     @Test
     void aStrangerCannotCauseAConflict() throws IOException {
-        GossipDiscovery node = start(KEY, Network.SOCKETS);
+        RunningNode node = start(KEY, Network.SOCKETS);
         ByteBuffer plain =
                 write(new Packet.Header(2, LATER, STRANGER, 0), new Message.Ping(1, 1, 0));
         PacketWriter writer = new PacketWriter(CLUSTER, 1400);
@@ -216,11 +213,11 @@ class MixedReleasesTest {
         return new PacketReader(CLUSTER).read(TransportKind.TCP, STRANGER.address(), packet);
     }
 
-    private GossipDiscovery start(String key, Network network, String... seeds) {
+    private RunningNode start(String key, Network network, String... seeds) {
         return nodes.add(
                 RunningNode.start(
-                        config(key),
-                        Seeds.parse(List.of(seeds)),
+                        config(key).seeds(seeds),
+                        List.of(),
                         network,
                         new IncompatiblePeerLogger(log::add, System::nanoTime)));
     }
@@ -234,11 +231,11 @@ class MixedReleasesTest {
         return new PacketCipher(CLUSTER, KeyRing.parse(List.of(key), CLUSTER), new SecureRandom());
     }
 
-    private static String address(GossipDiscovery node) {
+    private static String address(RunningNode node) {
         return node.self().address().toString();
     }
 
-    private static long count(GossipDiscovery node, String reason) {
+    private static long count(RunningNode node, String reason) {
         return node.diagnostics().counters().get("rejected." + reason);
     }
 }

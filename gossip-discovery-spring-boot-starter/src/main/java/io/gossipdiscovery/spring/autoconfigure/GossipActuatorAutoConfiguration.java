@@ -7,6 +7,7 @@ import io.gossipdiscovery.spring.internal.actuator.HealthGroupCheck;
 import io.gossipdiscovery.spring.internal.actuator.JoinReadinessIndicator;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
 import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
 import io.gossipdiscovery.spring.internal.registration.GossipPauseHandler;
@@ -55,7 +56,7 @@ public final class GossipActuatorAutoConfiguration {
     @ConditionalOnMissingBean
     @ConditionalOnAvailableEndpoint
     GossipEndpoint gossipEndpoint(
-            GossipNode node,
+            NodeLifecycle node,
             ObjectProvider<GossipServiceRegistry> registry,
             ApplicationRouting routing,
             MissingServiceTracker called) {
@@ -72,7 +73,7 @@ public final class GossipActuatorAutoConfiguration {
     @Bean("gossip.infoContributor")
     @ConditionalOnMissingBean
     @ConditionalOnEnabledInfoContributor("gossip")
-    GossipInfoContributor gossipInfoContributor(GossipNode node) {
+    GossipInfoContributor gossipInfoContributor(NodeLifecycle node) {
         return new GossipInfoContributor(node);
     }
 
@@ -83,7 +84,7 @@ public final class GossipActuatorAutoConfiguration {
         @ConditionalOnMissingBean(name = "gossipHealthIndicator")
         @ConditionalOnEnabledHealthIndicator("gossip")
         GossipHealthIndicator gossipHealthIndicator(
-                GossipNode node, StartupJoin join, GossipDiscoveryProperties properties) {
+                NodeLifecycle node, StartupJoin join, GossipDiscoveryProperties properties) {
             return new GossipHealthIndicator(
                     node, join, new Status(properties.health().isolatedStatus()));
         }

@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.autoconfigure;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.NodeStarter;
-import io.gossipdiscovery.internal.node.SeedLists;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
@@ -114,16 +113,13 @@ public final class GossipDiscoveryAutoConfiguration {
             ObjectProvider<SeedSource> seeds,
             Environment environment) {
         OldRegistryOptOutCheck.DISCOVERY.check(environment, config.bind());
-        List<SeedSource> moreSeeds = seeds.orderedStream().toList();
+        SeedSource[] moreSeeds = seeds.orderedStream().toArray(SeedSource[]::new);
         NodeStarter starter = starters.getIfAvailable(() -> NodeStarter.SOCKETS);
         return new NodeLifecycle(
                 config,
                 properties.shutdown().grace(),
                 properties.join().waitingTime(),
-                first -> {
-                    NodeConfig next = settings.next(first);
-                    return starter.start(next, SeedLists.of(next.seeds(), moreSeeds));
-                });
+                first -> starter.start(settings.next(first), moreSeeds));
     }
 
     @Bean("gossip.startupJoin")

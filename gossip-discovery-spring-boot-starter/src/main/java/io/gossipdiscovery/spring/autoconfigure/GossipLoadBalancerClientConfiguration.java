@@ -12,8 +12,8 @@ import io.gossipdiscovery.spring.internal.loadbalancer.LoadBalancerDefaults;
 import io.gossipdiscovery.spring.internal.loadbalancer.LoadBalancerPostProcessor;
 import io.gossipdiscovery.spring.internal.monitoring.CallRecorder;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
-import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -67,7 +67,7 @@ public final class GossipLoadBalancerClientConfiguration {
 
     @Bean("gossip.instanceLookup")
     InstanceLookup gossipInstanceLookup(
-            GossipNode node,
+            NodeLifecycle node,
             ApplicationRouting routing,
             ServiceCaller caller,
             ObjectProvider<RegistryMerger> merger,
@@ -97,7 +97,7 @@ public final class GossipLoadBalancerClientConfiguration {
 
     @Bean("gossip.callReporter")
     CallReporter gossipCallReporter(
-            GossipNode node,
+            NodeLifecycle node,
             ServiceCaller caller,
             ConnectionCheck check,
             ObjectProvider<ConnectRetry> connectRetry,

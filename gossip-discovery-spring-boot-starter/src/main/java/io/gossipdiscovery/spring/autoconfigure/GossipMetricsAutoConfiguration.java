@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
@@ -22,7 +23,7 @@ import org.springframework.context.annotation.Bean;
 public final class GossipMetricsAutoConfiguration {
     @Bean("gossip.meters")
     @ConditionalOnMissingBean
-    GossipMeters gossipMeters(GossipNode node) {
+    GossipMeters gossipMeters(NodeLifecycle node) {
         return new GossipMeters(node);
     }
 }

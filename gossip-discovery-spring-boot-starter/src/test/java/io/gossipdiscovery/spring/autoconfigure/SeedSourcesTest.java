@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.config.SeedSource;
-import io.gossipdiscovery.internal.node.NodeAccess;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
 import io.gossipdiscovery.spring.internal.actuator.GossipHealthIndicator;
-import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -39,15 +38,15 @@ class SeedSourcesTest {
 
     @Test
     void beansAddSeedsAndOneFailureDoesNotHideOthers(CapturedOutput output) {
-        GossipNode one = node(applications.start("one"));
+        NodeLifecycle one = node(applications.start("one"));
         ConfigurableApplicationContext context =
                 applications.start(
                         "two",
                         new Class<?>[] {Applications.WebApplication.class, TwoSources.class},
                         "gossip.discovery.seeds=",
                         "management.endpoints.web.exposure.include=gossip");
-        GossipNode two = node(context);
-        await().atMost(LIMIT).until(() -> NodeAccess.inspect(two.discovery()).seeds().size() == 2);
+        NodeLifecycle two = node(context);
+        await().atMost(LIMIT).until(() -> two.discovery().diagnostics().seeds().size() == 2);
         assertThat(two.discovery().members()).hasSize(1);
 
         context.getBean(Known.class).addresses.add(one.discovery().self().address());
@@ -66,8 +65,8 @@ class SeedSourcesTest {
                 .containsEntry("failingSeeds", Map.of("nowhere", "on purpose"));
     }
 
-    private static GossipNode node(ConfigurableApplicationContext context) {
-        return context.getBean(GossipNode.class);
+    private static NodeLifecycle node(ConfigurableApplicationContext context) {
+        return context.getBean(NodeLifecycle.class);
     }
 
     @Configuration(proxyBeanMethods = false)

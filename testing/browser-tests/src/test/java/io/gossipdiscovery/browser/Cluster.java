@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import static java.lang.Boolean.TRUE;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.MemoryNetwork;
-import io.gossipdiscovery.internal.node.NodeAccess;
 import io.gossipdiscovery.internal.node.NodeStarter;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -16,7 +15,7 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
-import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
 import org.awaitility.Awaitility;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -58,7 +57,7 @@ final class Cluster implements AutoCloseable {
     /** The application has a filter that excludes the instances of this version. */
     static final String FILTERED_VERSION = "0.0.1";
 
-    private final Map<String, GossipDiscovery> members = new HashMap<>();
+    private final Map<String, RunningNode> members = new HashMap<>();
     private final ScheduledExecutorService calls = Executors.newSingleThreadScheduledExecutor();
     private final int network;
     private final String seed;
@@ -127,7 +126,7 @@ final class Cluster implements AutoCloseable {
                         .key(KEY)
                         .bind(instance.host(), 7946)
                         .labels(Map.of("zone", ZONES.get(zone)));
-        GossipDiscovery member =
+        RunningNode member =
                 application
                         .getBean(NodeStarter.class)
                         .start(config, () -> List.of(Address.parse(seed)));
@@ -196,7 +195,7 @@ final class Cluster implements AutoCloseable {
 
     /** Changes the status of an instance. */
     void announce(String id, InstanceStatus status) {
-        GossipDiscovery member = members.get(id);
+        RunningNode member = members.get(id);
         member.register(member.registered().get(0).withStatus(status));
     }
 
@@ -257,29 +256,29 @@ final class Cluster implements AutoCloseable {
         await(
                 node -> {
                     members.values().stream()
-                            .filter(GossipDiscovery::isRunning)
+                            .filter(RunningNode::isRunning)
                             .forEach(member -> member.checkNow(node.self().address()));
                     return node.members().stream()
                             .filter(it -> it.status().isLive() && !it.id().equals(node.self()))
                             .allMatch(
                                     it ->
                                             TRUE.equals(
-                                                    NodeAccess.inspect(node)
+                                                    node.diagnostics()
                                                             .explain(it.id().address())
                                                             .agreement()
                                                             .isSame()));
                 });
     }
 
-    private void await(Predicate<GossipDiscovery> condition) {
-        GossipDiscovery node = application.getBean(GossipNode.class).discovery();
+    private void await(Predicate<RunningNode> condition) {
+        RunningNode node = application.getBean(NodeLifecycle.class).discovery();
         Awaitility.await().atMost(LIMIT).until(() -> condition.test(node));
     }
 
     @Override
     public void close() {
         calls.shutdownNow();
-        members.values().forEach(GossipDiscovery::close);
+        members.values().forEach(RunningNode::close);
         application.close();
     }
 

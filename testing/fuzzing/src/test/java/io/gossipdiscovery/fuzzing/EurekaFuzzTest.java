@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.access.Party;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.eureka.EurekaApi;
@@ -18,7 +17,7 @@ import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.DefaultHttpRequest;
@@ -55,8 +54,8 @@ class EurekaFuzzTest {
 
     private static final XMLInputFactory XML = XMLInputFactory.newDefaultFactory();
     private static final EmbeddedChannel CHANNEL = new EmbeddedChannel();
-    private static final GossipDiscovery NODE =
-            NodeAccess.start(NodeConfig.local().bind("127.0.0.1", 0));
+    private static final RunningNode NODE =
+            RunningNode.start(NodeConfig.local().bind("127.0.0.1", 0));
 
     /** Has no port, so it is ready at once, and sends no probes. */
     private static final BridgeContext CONTEXT =

@@ -4,7 +4,6 @@ import static java.util.concurrent.CompletableFuture.runAsync;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.network.Event.Kind;
@@ -87,7 +86,7 @@ final class Agent {
 
     private void warm(int node) {
         NodeConfig config = config(node).cluster("warm");
-        try (GossipDiscovery discovery = NodeAccess.start(config)) {
+        try (GossipDiscovery discovery = RunningNode.start(config)) {
             discovery.register(instance(node, "warm"));
         }
         reporter(node).report(Kind.WARM, 0, 0);

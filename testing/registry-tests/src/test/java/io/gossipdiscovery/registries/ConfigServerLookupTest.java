@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.configserver.ConfigServerLookup;
@@ -34,7 +34,7 @@ class ConfigServerLookupTest {
     @Test
     void aSeedThatDoesNotAnswerAtFirstIsAskedAgainWithinTheJoinTimeout() throws IOException {
         try (GossipDiscovery node =
-                        NodeAccess.start(
+                        RunningNode.start(
                                 ConfigMapping.toConfig(
                                         settings(cluster, "bind.port=0", "seeds=")));
                 ServerSocket seed = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {

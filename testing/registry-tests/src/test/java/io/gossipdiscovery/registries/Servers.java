@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -110,7 +110,7 @@ final class Servers implements AutoCloseable {
 
     private GossipDiscovery seed() {
         if (seed == null) {
-            seed = NodeAccess.start(NodeConfig.local().cluster(cluster));
+            seed = RunningNode.start(NodeConfig.local().cluster(cluster));
         }
         return seed;
     }

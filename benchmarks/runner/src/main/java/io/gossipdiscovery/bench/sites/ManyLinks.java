@@ -1,13 +1,12 @@
 package io.gossipdiscovery.bench.sites;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Durations;
 import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.SiteLink;
@@ -45,7 +44,7 @@ final class ManyLinks {
     private static final Duration IDLE_TIME = Duration.ofSeconds(10);
 
     private final int cells;
-    private final List<GossipDiscovery> nodes = new ArrayList<>();
+    private final List<RunningNode> nodes = new ArrayList<>();
     private final Path keys = Files.createTempDirectory("link-keys");
 
     private ManyLinks(int cells) throws IOException {
@@ -84,7 +83,7 @@ final class ManyLinks {
         RealCluster.pause(SETTLE_TIME);
 
         AtomicInteger incomplete = new AtomicInteger();
-        for (GossipDiscovery node : nodes) {
+        for (RunningNode node : nodes) {
             node.watch(catalog -> incomplete.addAndGet(linkedImports(catalog) == all ? 0 : 1));
         }
         idle();
@@ -105,7 +104,7 @@ final class ManyLinks {
                         .key(Sites.key(name(cell)))
                         .bind(HOST, FIRST_GOSSIP_PORT + cell)
                         .seeds(HOST + ":" + (FIRST_GOSSIP_PORT + cell));
-        GossipDiscovery node = NodeAccess.start(config);
+        RunningNode node = RunningNode.start(config);
         node.replace(List.of(), SERVICES.stream().map(it -> instance(it, 0)).toList());
         nodes.add(node);
     }
@@ -174,7 +173,7 @@ final class ManyLinks {
         return times;
     }
 
-    private static boolean hasTwo(GossipDiscovery node, String service) {
+    private static boolean hasTwo(RunningNode node, String service) {
         return node.catalog().all(service).stream().anyMatch(entry -> entry.instanceCount() == 2);
     }
 

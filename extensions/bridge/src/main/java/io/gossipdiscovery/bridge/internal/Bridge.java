@@ -1,9 +1,9 @@
 package io.gossipdiscovery.bridge.internal;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
+import io.gossipdiscovery.internal.node.RunningNode;
 
 import java.net.InetSocketAddress;
 import java.util.Map;
@@ -29,7 +29,7 @@ public interface Bridge extends AutoCloseable {
      * @throws BridgeSettingException if the settings are unsafe, a file is wrong or a port is in
      *     use
      */
-    static Bridge start(GossipDiscovery node, BridgeConfig config) {
+    static Bridge start(RunningNode node, BridgeConfig config) {
         return RunningBridge.start(node, config);
     }
 

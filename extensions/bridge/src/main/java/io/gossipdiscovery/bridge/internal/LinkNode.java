@@ -1,6 +1,5 @@
 package io.gossipdiscovery.bridge.internal;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.access.TlsFiles;
 import io.gossipdiscovery.bridge.internal.exports.Exporter;
 import io.gossipdiscovery.bridge.internal.http.AccessCheck;
@@ -19,7 +18,7 @@ import io.gossipdiscovery.bridge.internal.runtime.Scheduler;
 import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
 import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.internal.common.BackgroundLog;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Subscription;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -72,7 +71,7 @@ public final class LinkNode implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(
                     new DefaultThreadFactory("gossip-links-files", true));
     private final EventLoop loop = thread.next();
-    private final GossipDiscovery node;
+    private final RunningNode node;
     private final SocketLinkNetwork network;
     private final @Nullable TlsFiles tls;
     private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -83,7 +82,7 @@ public final class LinkNode implements AutoCloseable {
     private volatile @Nullable Subscription watch;
 
     private LinkNode(
-            GossipDiscovery node, SiteSettings config, SiteWeight weight, @Nullable TlsFiles tls) {
+            RunningNode node, SiteSettings config, SiteWeight weight, @Nullable TlsFiles tls) {
         this.tls = tls;
         this.node = node;
         network = new SocketLinkNetwork(loop, config, tls);
@@ -105,9 +104,8 @@ public final class LinkNode implements AutoCloseable {
      *     wrong or the port is in use
      * @throws IllegalStateException if the node has left or is closed
      */
-    public static LinkNode start(GossipDiscovery node, SiteSettings config) {
-        List<LinkKeys> keys =
-                LinkKeys.readAll(config, NodeAccess.inspect(node).config().security());
+    public static LinkNode start(RunningNode node, SiteSettings config) {
+        List<LinkKeys> keys = LinkKeys.readAll(config, node.diagnostics().config().security());
         TlsFiles tls =
                 config.tls()
                         .map(
@@ -140,7 +138,7 @@ public final class LinkNode implements AutoCloseable {
     }
 
     private void reload(List<LinkKeys> keys) {
-        keys.forEach(it -> it.reload(NodeAccess.inspect(node).config().security(), keys));
+        keys.forEach(it -> it.reload(node.diagnostics().config().security(), keys));
         context.weight().reload();
         if (tls != null && tls.reload()) {
             // The TLS files have changed, so close the open TLS connections. They are long-lived,

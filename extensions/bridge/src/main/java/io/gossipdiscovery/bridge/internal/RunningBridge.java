@@ -1,6 +1,5 @@
 package io.gossipdiscovery.bridge.internal;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.access.TokenChange;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
@@ -20,6 +19,7 @@ import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
 import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.Subscription;
 import io.netty.channel.EventLoopGroup;
@@ -79,7 +79,7 @@ public final class RunningBridge implements Bridge {
     private Consumer<TokenChange> revoke = change -> {};
 
     private RunningBridge(
-            GossipDiscovery node, BridgeConfig config, Supplier<Map<String, Long>> linkCounters) {
+            RunningNode node, BridgeConfig config, Supplier<Map<String, Long>> linkCounters) {
         this.linkCounters = linkCounters;
         security = new BridgeSecurity(config);
         thread = ServerPorts.newLoop("gossip-bridge");
@@ -87,7 +87,7 @@ public final class RunningBridge implements Bridge {
         readiness = new ReadinessTracker(context);
     }
 
-    public static Bridge start(GossipDiscovery node, BridgeConfig config) {
+    public static Bridge start(RunningNode node, BridgeConfig config) {
         return start(node, config, Map::of);
     }
 
@@ -96,7 +96,7 @@ public final class RunningBridge implements Bridge {
      * are published with the bridge's own metrics.
      */
     public static Bridge start(
-            GossipDiscovery node, BridgeConfig config, Supplier<Map<String, Long>> linkCounters) {
+            RunningNode node, BridgeConfig config, Supplier<Map<String, Long>> linkCounters) {
         RunningBridge bridge = new RunningBridge(node, config, linkCounters);
         try {
             bridge.open();

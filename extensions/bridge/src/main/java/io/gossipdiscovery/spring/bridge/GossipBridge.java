@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.bridge;
 import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.TextSettings;
 import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.jspecify.annotations.Nullable;
@@ -17,11 +18,11 @@ import java.util.Optional;
  * <p>Each start reads the settings again. Thread-safe.
  */
 final class GossipBridge implements SmartLifecycle, AutoCloseable {
-    private final GossipNode node;
+    private final NodeLifecycle node;
     private final BridgeProperties properties;
     private volatile @Nullable Bridge bridge;
 
-    GossipBridge(GossipNode node, BridgeProperties properties) {
+    GossipBridge(NodeLifecycle node, BridgeProperties properties) {
         this.node = node;
         this.properties = properties;
     }

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.bridge;
 
 import io.gossipdiscovery.spring.autoconfigure.ConditionalOnGossipDiscoveryEnabled;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -26,7 +27,7 @@ import org.springframework.core.env.Environment;
 public final class GossipBridgeAutoConfiguration {
     @Bean("gossip.bridge")
     @ConditionalOnMissingBean
-    GossipBridge gossipBridge(GossipNode node, Environment environment) {
+    GossipBridge gossipBridge(NodeLifecycle node, Environment environment) {
         return new GossipBridge(node, new BridgeProperties(environment));
     }
 

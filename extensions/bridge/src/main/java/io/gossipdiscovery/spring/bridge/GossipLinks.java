@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.bridge;
 
 import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.jspecify.annotations.Nullable;
@@ -16,11 +17,11 @@ import java.util.Optional;
  * <p>Each start reads the settings again. Thread-safe.
  */
 final class GossipLinks implements SmartLifecycle, AutoCloseable {
-    private final GossipNode node;
+    private final NodeLifecycle node;
     private final LinkProperties properties;
     private volatile @Nullable LinkNode links;
 
-    GossipLinks(GossipNode node, LinkProperties properties) {
+    GossipLinks(NodeLifecycle node, LinkProperties properties) {
         this.node = node;
         this.properties = properties;
     }

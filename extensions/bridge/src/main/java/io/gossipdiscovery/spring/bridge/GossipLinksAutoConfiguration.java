@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.bridge;
 
 import io.gossipdiscovery.spring.autoconfigure.ConditionalOnGossipDiscoveryEnabled;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -27,7 +28,7 @@ import org.springframework.core.env.Environment;
 public final class GossipLinksAutoConfiguration {
     @Bean("gossip.links")
     @ConditionalOnMissingBean
-    GossipLinks gossipLinks(GossipNode node, Environment environment) {
+    GossipLinks gossipLinks(NodeLifecycle node, Environment environment) {
         return new GossipLinks(node, new LinkProperties(environment));
     }
 

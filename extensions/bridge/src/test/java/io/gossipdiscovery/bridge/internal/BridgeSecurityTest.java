@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.access.Tokens;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.bridge.sites.Certificates;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -132,7 +131,7 @@ class BridgeSecurityTest {
 
     @Test
     void aPortThatIsInUseStopsTheStart() throws IOException {
-        try (GossipDiscovery node = node();
+        try (RunningNode node = node();
                 ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             BridgeConfig config =
                     BridgeConfig.create().withPort(Api.CONSUL, "" + other.getLocalPort());
@@ -156,7 +155,7 @@ class BridgeSecurityTest {
         tls.init(null, trust.getTrustManagers(), null);
         HttpClient client = HttpClient.newBuilder().sslContext(tls).build();
 
-        try (GossipDiscovery node = node();
+        try (RunningNode node = node();
                 Bridge bridge = Bridge.start(node, config)) {
             String url =
                     "://127.0.0.1:"
@@ -179,7 +178,7 @@ class BridgeSecurityTest {
         return Files.writeString(folder.resolve("tokens"), text);
     }
 
-    private static GossipDiscovery node() {
-        return NodeAccess.start(NodeConfig.local().bind("127.0.0.1", 0));
+    private static RunningNode node() {
+        return RunningNode.start(NodeConfig.local().bind("127.0.0.1", 0));
     }
 }

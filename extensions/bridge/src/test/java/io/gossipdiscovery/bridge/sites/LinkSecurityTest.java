@@ -19,14 +19,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.link.LinkCipher;
 import io.gossipdiscovery.bridge.internal.link.PollFailure;
 import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.bridge.sites.Proxy.Reply;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.SiteLink.State;
 
 import org.junit.jupiter.api.AfterEach;
@@ -56,7 +55,7 @@ class LinkSecurityTest {
 
     @TempDir private Path folder;
     private Sites sites;
-    private GossipDiscovery us;
+    private RunningNode us;
     private LinkNode exporter;
 
     @BeforeEach
@@ -78,7 +77,7 @@ class LinkSecurityTest {
 
     /** Starts an importer of its own, and returns the check of what it says. */
     private Runnable expect(String problem, URI url) {
-        GossipDiscovery eu = sites.node();
+        RunningNode eu = sites.node();
         sites.importOrders(eu, url);
         return () -> {
             awaitProblem(eu, "us", problem);
@@ -95,12 +94,12 @@ class LinkSecurityTest {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void anExporterInAMinorityCountsOnlyUntilABetterOneAnswers() throws IOException {
-        GossipDiscovery cutOff = sites.node();
+        RunningNode cutOff = sites.node();
         hold(cutOff, instance("orders", 9));
         URI real = url(sites.exportOrders(cutOff));
         Proxy minority = sites.closing(new Proxy(it -> inMinority(post(real, it))));
         Proxy majority = sites.closing(new Proxy(it -> new Reply(503, bytes("Down"))));
-        GossipDiscovery eu = sites.node();
+        RunningNode eu = sites.node();
         sites.importOrders(eu, minority.url(), majority.url());
         awaitIds(eu, "orders--us", "orders-9");
 
@@ -185,7 +184,7 @@ class LinkSecurityTest {
                                     }
                                     return reply;
                                 }));
-        GossipDiscovery eu = sites.node();
+        RunningNode eu = sites.node();
         LinkNode importer = sites.importOrders(eu, proxy.url());
         awaitIds(eu, "orders--us", "orders-1");
         Reply withOrders = answers.get(0);
@@ -214,8 +213,8 @@ class LinkSecurityTest {
                 LinkText.of("us", sites.file(Sites.newKey()))
                         .withUrls(List.of(url(exporter)))
                         .withImport(ORDERS);
-        GossipDiscovery eu = sites.node();
-        GossipDiscovery ap = sites.node();
+        RunningNode eu = sites.node();
+        RunningNode ap = sites.node();
         sites.start(eu, SiteText.of("eu").withLink(link));
         sites.start(
                 ap, SiteText.of("ap").withLink(sites.link("us", url(exporter)).withImport(ORDERS)));
@@ -242,7 +241,7 @@ class LinkSecurityTest {
                     return post(url(rotating), request);
                 };
         URI url = sites.closing(new Proxy(rule)).url();
-        GossipDiscovery eu = sites.node();
+        RunningNode eu = sites.node();
         LinkText link = LinkText.of("us", here).withUrls(List.of(url)).withImport(ORDERS);
         LinkNode importer = sites.start(eu, SiteText.of("eu").withLink(link));
         awaitState(eu, "us", State.LINKED);
@@ -261,7 +260,7 @@ class LinkSecurityTest {
     @Test
     void aKeyServesOnlyOnePair() {
         NodeConfig config = NodeConfig.local().security(it -> it.withKeys(List.of(sites.key)));
-        GossipDiscovery encrypted = sites.closing(NodeAccess.start(config));
+        RunningNode encrypted = sites.closing(RunningNode.start(config));
         SiteText one = SiteText.of("eu").withLink(sites.link("us"));
 
         assertThatThrownBy(() -> sites.start(encrypted, one))
@@ -296,7 +295,7 @@ class LinkSecurityTest {
             System.setProperty("javax.net.ssl.trustStore", store.toString());
             System.setProperty("javax.net.ssl.trustStorePassword", "secret");
             Runnable otherHost = expect(problem, proxy.url("https://127.0.0.1"));
-            GossipDiscovery eu = sites.node();
+            RunningNode eu = sites.node();
             sites.importOrders(eu, proxy.url("https://localhost"));
 
             awaitIds(eu, "orders--us", "orders-1");

@@ -17,7 +17,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.LinkCipher;
@@ -25,7 +24,7 @@ import io.gossipdiscovery.bridge.internal.link.LinkKeys;
 import io.gossipdiscovery.bridge.internal.link.PollRequest;
 import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -52,8 +51,8 @@ import java.util.stream.IntStream;
 
 class LinksTest {
     private Sites sites;
-    private GossipDiscovery eu;
-    private GossipDiscovery us;
+    private RunningNode eu;
+    private RunningNode us;
 
     @BeforeEach
     void startNodes(@TempDir Path folder) {
@@ -72,7 +71,7 @@ class LinksTest {
     @Execution(ExecutionMode.CONCURRENT)
     void afterTheLastLinkNodeHasStoppedCallsStayWithTheSiteThatWorked() {
         List<String> orders = List.of("orders");
-        GossipDiscovery ap = sites.node();
+        RunningNode ap = sites.node();
         hold(ap, instance("orders", 2));
         Path apKey = sites.file(Sites.newKey());
         LinkNode ofAp =
@@ -182,8 +181,8 @@ class LinksTest {
     @Test
     void importsAreNotPassedOn() {
         var middle = sites.cluster();
-        GossipDiscovery importing = middle.start();
-        GossipDiscovery exporting = middle.start();
+        RunningNode importing = middle.start();
+        RunningNode exporting = middle.start();
         List<String> orders = List.of("orders");
         LinkText toUs = sites.link("us", url(sites.exportOrders(us))).withFailover(orders);
         sites.start(importing, SiteText.of("eu").withLink(toUs));
@@ -193,7 +192,7 @@ class LinksTest {
         LinkText toAp = sites.link("ap").withExport(both);
         LinkNode exporter =
                 sites.start(exporting, SiteText.of("eu").withListen("0").withLink(toAp));
-        GossipDiscovery ap = sites.node();
+        RunningNode ap = sites.node();
         sites.start(
                 ap, SiteText.of("ap").withLink(sites.link("eu", url(exporter)).withImport(both)));
 
@@ -254,7 +253,7 @@ class LinksTest {
         ServerSocket silent =
                 sites.closing(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
         LinkNode first = sites.exportOrders(us);
-        GossipDiscovery other = sites.node();
+        RunningNode other = sites.node();
         hold(other, instance("orders", 1));
         LinkNode second = sites.exportOrders(other);
         sites.importOrders(
@@ -276,7 +275,7 @@ class LinksTest {
     void anExporterThatFindsNoMemberRemovesNothing() {
         LinkNode first = sites.exportOrders(us);
         NodeConfig config = NodeConfig.local().cluster("lonely").bind("127.0.0.1", 0);
-        GossipDiscovery lonely = sites.closing(NodeAccess.start(config.seeds("127.0.0.1:1")));
+        RunningNode lonely = sites.closing(RunningNode.start(config.seeds("127.0.0.1:1")));
         LinkNode withoutCluster = sites.exportOrders(lonely);
         LinkNode importer = sites.importOrders(eu, url(first), url(withoutCluster));
         awaitIds(eu, "orders--us", "orders-1");
@@ -297,7 +296,7 @@ class LinksTest {
 
     @Test
     void aRestartedSeedWaitsForItsMembersBeforeItRemovesImports() throws IOException {
-        GossipDiscovery seed = sites.node();
+        RunningNode seed = sites.node();
         LinkCipher cipher =
                 new LinkKeys(
                                 "eu",

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.contentOf;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.registry.Nodes;
 import io.gossipdiscovery.bridge.sites.Certificates.Identity;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.SiteLink;
 
 import org.junit.jupiter.api.AfterEach;
@@ -33,7 +33,7 @@ class MutualTlsTest {
     private static Identity ap;
 
     private final Sites sites = new Sites(folder);
-    private final GossipDiscovery importer = sites.node();
+    private final RunningNode importer = sites.node();
     private final Path trusted =
             sites.file(text(eu.certificate()), text(us.certificate()), text(ap.certificate()));
 
@@ -84,7 +84,7 @@ class MutualTlsTest {
     }
 
     private LinkNode link(Identity client, Identity server) {
-        GossipDiscovery node = sites.node();
+        RunningNode node = sites.node();
         Sites.hold(node, Sites.instance("orders", 1));
         LinkNode exporter =
                 sites.start(

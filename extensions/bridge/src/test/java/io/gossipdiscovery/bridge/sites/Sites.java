@@ -4,10 +4,10 @@ import static io.gossipdiscovery.bridge.internal.registry.Nodes.await;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.registry.Nodes;
 import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
@@ -66,11 +66,11 @@ final class Sites implements AutoCloseable {
     }
 
     /** Starts the only node of a new cluster. */
-    GossipDiscovery node() {
+    RunningNode node() {
         return cluster().start();
     }
 
-    LinkNode start(GossipDiscovery node, SiteText config) {
+    LinkNode start(RunningNode node, SiteText config) {
         return closing(LinkNode.start(node, config.parse()));
     }
 
@@ -82,11 +82,11 @@ final class Sites implements AutoCloseable {
         return SiteText.of("us").withListen("0").withLink(link);
     }
 
-    LinkNode exportOrders(GossipDiscovery node) {
+    LinkNode exportOrders(RunningNode node) {
         return start(node, us(link("eu").withExport(List.of("orders"))));
     }
 
-    LinkNode importOrders(GossipDiscovery node, URI... urls) {
+    LinkNode importOrders(RunningNode node, URI... urls) {
         return start(
                 node, SiteText.of("eu").withLink(link("us", urls).withImport(List.of("orders"))));
     }
@@ -102,7 +102,7 @@ final class Sites implements AutoCloseable {
     }
 
     /** Holds instances, and waits until the node lists them. */
-    static void hold(GossipDiscovery node, Instance... instances) {
+    static void hold(RunningNode node, Instance... instances) {
         for (Instance it : instances) {
             node.held().hold(it, Holding.ELSEWHERE);
         }
@@ -110,15 +110,15 @@ final class Sites implements AutoCloseable {
         await().until(() -> Nodes.instances(node, last.service()).contains(last));
     }
 
-    static Optional<Site> site(GossipDiscovery node, String name) {
+    static Optional<Site> site(RunningNode node, String name) {
         return node.catalog().sites().stream().filter(it -> it.name().equals(name)).findFirst();
     }
 
-    static void awaitState(GossipDiscovery node, String site, SiteLink.State state) {
+    static void awaitState(RunningNode node, String site, SiteLink.State state) {
         await().until(() -> site(node, site).map(Site::state), Optional.of(state)::equals);
     }
 
-    static void awaitProblem(GossipDiscovery node, String site, String... problems) {
+    static void awaitProblem(RunningNode node, String site, String... problems) {
         await().until(
                         () -> site(node, site).map(Site::problems),
                         Optional.of(List.of(problems))::equals);

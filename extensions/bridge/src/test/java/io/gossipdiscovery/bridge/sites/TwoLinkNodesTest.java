@@ -12,10 +12,10 @@ import static io.gossipdiscovery.bridge.sites.Sites.url;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.registry.Nodes;
 import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 
 import org.junit.jupiter.api.AfterEach;
@@ -37,11 +37,11 @@ class TwoLinkNodesTest {
     private static final String ORDERS = "orders--us";
 
     private Sites sites;
-    private GossipDiscovery caller;
+    private RunningNode caller;
     private End one;
     private End two;
 
-    private record End(GossipDiscovery exporter, GossipDiscovery node, LinkNode links) {}
+    private record End(RunningNode exporter, RunningNode node, LinkNode links) {}
 
     @BeforeEach
     void start(@TempDir Path folder) {
@@ -54,9 +54,9 @@ class TwoLinkNodesTest {
     }
 
     private End end(Nodes eu) {
-        GossipDiscovery exporter = sites.node();
+        RunningNode exporter = sites.node();
         hold(exporter, instance("orders", 1), instance("orders", 2));
-        GossipDiscovery node = eu.start();
+        RunningNode node = eu.start();
         return new End(exporter, node, sites.importOrders(node, url(sites.exportOrders(exporter))));
     }
 

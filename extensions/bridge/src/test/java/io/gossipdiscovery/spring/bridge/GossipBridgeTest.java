@@ -9,7 +9,7 @@ import io.gossipdiscovery.bridge.internal.TextSettings;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration;
@@ -117,7 +117,7 @@ class GossipBridgeTest {
 
     @Test
     void whatTheApplicationHoldsIsNotDrainedAndOutlivesIt() throws InterruptedException {
-        try (GossipDiscovery other = NodeAccess.start(NodeConfig.local())) {
+        try (GossipDiscovery other = RunningNode.start(NodeConfig.local())) {
             try (var context =
                     start(
                             BRIDGE + "prometheus=0",

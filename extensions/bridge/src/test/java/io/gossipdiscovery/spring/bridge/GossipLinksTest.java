@@ -5,16 +5,15 @@ import static io.gossipdiscovery.bridge.internal.registry.Nodes.awaitIds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
 import io.gossipdiscovery.bridge.internal.registry.Nodes;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration;
 import io.gossipdiscovery.spring.autoconfigure.GossipSettingsCheckAutoConfiguration;
-import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
 import org.junit.jupiter.api.Test;
@@ -60,7 +59,7 @@ class GossipLinksTest {
         Map<String, String> link =
                 Map.of("site", "eu", "key-file", key.toString(), "export", "orders");
         try (Nodes nodes = new Nodes()) {
-            GossipDiscovery us = nodes.start();
+            RunningNode us = nodes.start();
             us.register(Instance.of("orders", "orders-1", "192.0.2.1", 80));
             try (LinkNode exporter =
                     LinkNode.start(
@@ -80,7 +79,7 @@ class GossipLinksTest {
     }
 
     private static void importsOrders(ConfigurableApplicationContext context) throws Exception {
-        GossipDiscovery node = context.getBean(GossipNode.class).discovery();
+        RunningNode node = context.getBean(NodeLifecycle.class).discovery();
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
         context.getBean(LinkMeters.class).bindTo(meters);
 
@@ -89,17 +88,13 @@ class GossipLinksTest {
                         () ->
                                 meters.get("gossip.links.polls.answered").functionCounter().count()
                                         > 0);
-        assertThat(
-                        NodeAccess.inspect(node)
-                                .compareSettings(Duration.ofSeconds(30))
-                                .get()
-                                .toString())
+        assertThat(node.diagnostics().compareSettings(Duration.ofSeconds(30)).get().toString())
                 .doesNotContain("sites", "http://");
 
         context.stop();
         assertThat(context.getBean(GossipLinks.class).running()).isEmpty();
         context.start();
-        awaitIds(context.getBean(GossipNode.class).discovery(), "orders--us", "orders-1");
+        awaitIds(context.getBean(NodeLifecycle.class).discovery(), "orders--us", "orders-1");
     }
 
     @Test

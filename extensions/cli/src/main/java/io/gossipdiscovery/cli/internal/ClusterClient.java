@@ -3,7 +3,7 @@ package io.gossipdiscovery.cli.internal;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.SeedLists;
+import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 
 import org.jspecify.annotations.Nullable;
@@ -49,7 +49,7 @@ public final class ClusterClient {
     public ClusterClient(NodeConfig config) {
         this.config = config;
         reader = new NodeClient(config);
-        seeds = SeedLists.of(config.seeds(), List.of());
+        seeds = Seeds.parse(config.seeds());
     }
 
     public NodeConfig config() {

@@ -6,10 +6,9 @@ import static io.gossipdiscovery.cli.flood.AgentProcess.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.cli.flood.AgentProcess.Port;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -52,8 +51,9 @@ class FloodIT {
 
     private static final String HEAP = System.getProperty("flood.heap", "-Xmx192m");
 
-    private final GossipDiscovery member =
-            NodeAccess.start(NodeConfig.local().bind("127.0.0.1", 0).key(AgentProcess.CLUSTER_KEY));
+    private final RunningNode member =
+            RunningNode.start(
+                    NodeConfig.local().bind("127.0.0.1", 0).key(AgentProcess.CLUSTER_KEY));
 
     @TempDir private Path folder;
     private AgentProcess agent;

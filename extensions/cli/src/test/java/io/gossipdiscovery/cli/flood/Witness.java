@@ -5,12 +5,11 @@ import static io.gossipdiscovery.cli.flood.AgentProcess.GOOD_TOKEN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.cli.flood.AgentProcess.Port;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
@@ -34,13 +33,13 @@ final class Witness implements AutoCloseable {
     static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final AgentProcess agent;
-    private final GossipDiscovery member;
-    private final GossipDiscovery otherSite =
-            NodeAccess.start(NodeConfig.local().cluster("eu").bind("127.0.0.1", 0));
+    private final RunningNode member;
+    private final RunningNode otherSite =
+            RunningNode.start(NodeConfig.local().cluster("eu").bind("127.0.0.1", 0));
     private final LinkNode link;
     private int rounds;
 
-    Witness(AgentProcess agent, GossipDiscovery member) {
+    Witness(AgentProcess agent, RunningNode member) {
         this.agent = agent;
         this.member = member;
         Map<String, String> toUs =
@@ -90,7 +89,7 @@ final class Witness implements AutoCloseable {
         return answer.text();
     }
 
-    private static void awaitListed(GossipDiscovery node, String service, String id) {
+    private static void awaitListed(RunningNode node, String service, String id) {
         await(service)
                 .atMost(LIMIT)
                 .until(

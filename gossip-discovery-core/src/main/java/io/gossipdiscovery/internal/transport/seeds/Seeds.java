@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.transport.seeds;
 
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.common.BackgroundLog;
-import io.gossipdiscovery.internal.report.SeedLookup;
 import io.gossipdiscovery.model.Address;
 
 import org.slf4j.Logger;

@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.transport.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.config.SeedSource;
-import io.gossipdiscovery.internal.report.SeedLookup;
 import io.gossipdiscovery.model.Address;
 
 import org.junit.jupiter.api.Test;

@@ -1,11 +1,10 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.internal.common.SimilarNames;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.internal.report.EndedInstance.Cause;
 import io.gossipdiscovery.internal.report.Explanation.Status;
@@ -66,7 +65,7 @@ final class ClusterDescriber {
      */
     private static final int MAX_ENDED = 10;
 
-    private final GossipDiscovery running;
+    private final RunningNode running;
     private final @Nullable GossipServiceRegistry registry;
     private final ApplicationRouting routing;
     private final List<Member> members;
@@ -88,7 +87,7 @@ final class ClusterDescriber {
     private final Map<String, Tries> tries = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
     ClusterDescriber(
-            GossipDiscovery running,
+            RunningNode running,
             @Nullable GossipServiceRegistry registry,
             ApplicationRouting routing,
             MissingServiceTracker called) {
@@ -99,7 +98,7 @@ final class ClusterDescriber {
         // Read the stopped instances after the members. An instance is recorded as stopped before
         // it is removed from the members, so one that stops right now appears in at least one of
         // the two lists.
-        for (EndedInstance it : NodeAccess.inspect(running).endedInstances()) {
+        for (EndedInstance it : running.diagnostics().endedInstances()) {
             ended.computeIfAbsent(it.instance().service(), name -> new ArrayList<>()).add(0, it);
         }
         catalog = running.catalog();
@@ -223,7 +222,7 @@ final class ClusterDescriber {
                 .map(
                         it ->
                                 MemberDescriptor.of(
-                                        it, NodeAccess.inspect(running).explain(it.id().address())))
+                                        it, running.diagnostics().explain(it.id().address())))
                 .toList();
     }
 
@@ -237,9 +236,7 @@ final class ClusterDescriber {
                 .forEach(
                         member -> {
                             Status status =
-                                    NodeAccess.inspect(running)
-                                            .explain(member.id().address())
-                                            .status();
+                                    running.diagnostics().explain(member.id().address()).status();
                             for (Instance instance : member.instances()) {
                                 services.computeIfAbsent(
                                                 instance.service(), name -> new ArrayList<>())

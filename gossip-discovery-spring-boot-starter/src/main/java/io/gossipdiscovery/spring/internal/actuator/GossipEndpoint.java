@@ -1,8 +1,7 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.PrometheusTargets;
 import io.gossipdiscovery.internal.report.SettingsComparison;
 import io.gossipdiscovery.model.Address;
@@ -12,8 +11,8 @@ import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDesc
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
-import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
@@ -37,7 +36,7 @@ import java.util.Optional;
 public final class GossipEndpoint {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
 
-    private final GossipNode node;
+    private final NodeLifecycle node;
     private final @Nullable GossipServiceRegistry registry;
     private final ApplicationRouting routing;
     private final MissingServiceTracker called;
@@ -49,7 +48,7 @@ public final class GossipEndpoint {
      * @param routing says which instances this application calls
      */
     public GossipEndpoint(
-            GossipNode node,
+            NodeLifecycle node,
             @Nullable GossipServiceRegistry registry,
             ApplicationRouting routing,
             MissingServiceTracker called) {
@@ -76,7 +75,7 @@ public final class GossipEndpoint {
     @ReadOperation
     public @Nullable ClusterDescriptor report(
             @Nullable String version, @Nullable Boolean settings) {
-        return node.running()
+        return node.runningNode()
                 .map(running -> report(running, version, Boolean.TRUE.equals(settings)))
                 .orElse(null);
     }
@@ -91,12 +90,12 @@ public final class GossipEndpoint {
      */
     @ReadOperation
     public @Nullable Object explain(@Selector String name) {
-        GossipDiscovery running = node.running().orElse(null);
+        RunningNode running = node.runningNode().orElse(null);
         if (running == null) {
             return null;
         }
         if (name.equals("targets")) {
-            return PrometheusTargets.of(running);
+            return PrometheusTargets.of(running.diagnostics().monitoredInstances(Instant.now()));
         }
         return Optional.<Object>empty()
                 .or(() -> explainMember(running, name))
@@ -106,17 +105,17 @@ public final class GossipEndpoint {
     }
 
     private ClusterDescriptor report(
-            GossipDiscovery running, @Nullable String lastVersion, boolean comparesSettings) {
+            RunningNode running, @Nullable String lastVersion, boolean comparesSettings) {
         SettingsComparison settings =
                 comparesSettings
-                        ? NodeAccess.inspect(running).compareSettings(ANSWER_TIMEOUT).join()
+                        ? running.diagnostics().compareSettings(ANSWER_TIMEOUT).join()
                         : null;
         // Read the change counter before the data. In the opposite order, a client could get old
         // data with a new version, and would then be told that nothing has changed.
         String changes =
                 Long.toString(running.self().generation(), Character.MAX_RADIX)
                         + "-"
-                        + NodeAccess.inspect(running).changes();
+                        + running.diagnostics().changes();
         ClusterDescriber describer = describer(running);
         String version = changes + "-" + describer.version();
         Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
@@ -141,13 +140,13 @@ public final class GossipEndpoint {
                 services,
                 describer.absent(services),
                 describer.sites(),
-                EventDescriptor.listOf(NodeAccess.inspect(running).history()),
+                EventDescriptor.listOf(running.diagnostics().history()),
                 running.diagnostics().counters(),
                 calls,
                 settings);
     }
 
-    private static Optional<Address> address(GossipDiscovery running, String text) {
+    private static Optional<Address> address(RunningNode running, String text) {
         Optional<Address> owner =
                 running.members().stream()
                         .filter(member -> isNamed(member, text))
@@ -168,9 +167,9 @@ public final class GossipEndpoint {
                 || member.instances().stream().anyMatch(instance -> instance.id().equals(text));
     }
 
-    private Optional<ExplanationDescriptor> explainMember(GossipDiscovery running, String name) {
+    private Optional<ExplanationDescriptor> explainMember(RunningNode running, String name) {
         return address(running, name)
-                .map(NodeAccess.inspect(running)::explain)
+                .map(running.diagnostics()::explain)
                 .filter(found -> found.member().isPresent() || !found.steps().isEmpty())
                 .map(
                         found ->
@@ -181,19 +180,17 @@ public final class GossipEndpoint {
                                                 .orElse(null)));
     }
 
-    private static Optional<ExplanationDescriptor> explainEnded(
-            GossipDiscovery running, String name) {
-        return NodeAccess.inspect(running).endedInstances().stream()
+    private static Optional<ExplanationDescriptor> explainEnded(RunningNode running, String name) {
+        return running.diagnostics().endedInstances().stream()
                 .filter(it -> it.instance().id().equals(name) || it.instance().name().equals(name))
                 .reduce((earlier, later) -> later)
                 .map(
                         it ->
                                 ExplanationDescriptor.of(
-                                        it,
-                                        NodeAccess.inspect(running).explain(it.node().address())));
+                                        it, running.diagnostics().explain(it.node().address())));
     }
 
-    private ClusterDescriber describer(GossipDiscovery running) {
+    private ClusterDescriber describer(RunningNode running) {
         return new ClusterDescriber(running, registry, routing, called);
     }
 }

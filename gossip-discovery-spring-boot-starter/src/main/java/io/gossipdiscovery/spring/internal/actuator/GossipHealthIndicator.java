@@ -1,18 +1,17 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.EncryptionStatus;
-import io.gossipdiscovery.internal.report.SeedLookup;
+import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.actuator.SelfDescriptor.Encryption;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
-import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -29,7 +28,7 @@ import java.util.TreeMap;
  * cluster starts alone. A node that has failed or makes no progress is {@code DOWN}.
  */
 public final class GossipHealthIndicator implements HealthIndicator {
-    private final GossipNode node;
+    private final NodeLifecycle node;
     private final StartupJoin join;
     private final Status isolated;
 
@@ -38,7 +37,7 @@ public final class GossipHealthIndicator implements HealthIndicator {
      *
      * @param isolated status to report while this node has peers but none of them replies
      */
-    public GossipHealthIndicator(GossipNode node, StartupJoin join, Status isolated) {
+    public GossipHealthIndicator(NodeLifecycle node, StartupJoin join, Status isolated) {
         this.node = node;
         this.join = join;
         this.isolated = isolated;
@@ -46,14 +45,14 @@ public final class GossipHealthIndicator implements HealthIndicator {
 
     @Override
     public Health health() {
-        return node.running()
+        return node.runningNode()
                 .map(this::health)
                 .orElseGet(() -> Health.down().withDetail("reason", "The node is stopped").build());
     }
 
-    private Health health(GossipDiscovery running) {
+    private Health health(RunningNode running) {
         List<Member> members = running.members();
-        EncryptionStatus encryption = NodeAccess.inspect(running).encryption();
+        EncryptionStatus encryption = running.diagnostics().encryption();
         Health.Builder health =
                 running.diagnostics()
                         .failure()
@@ -79,8 +78,8 @@ public final class GossipHealthIndicator implements HealthIndicator {
                 .withDetail("isolated", running.diagnostics().isIsolated())
                 .withDetail("unreached", running.diagnostics().isUnreached())
                 .withDetail("unreachableInstances", unreachable(running))
-                .withDetail("seeds", NodeAccess.inspect(running).config().seeds())
-                .withDetail("failingSeeds", failures(NodeAccess.inspect(running).seeds()))
+                .withDetail("seeds", running.diagnostics().config().seeds())
+                .withDetail("failingSeeds", failures(running.diagnostics().seeds()))
                 .withDetail("encryption", Encryption.of(running).name().toLowerCase(Locale.ROOT))
                 .withDetail("keys", encryption.keys())
                 .withDetail(
@@ -100,7 +99,7 @@ public final class GossipHealthIndicator implements HealthIndicator {
     }
 
     /** Returns the number of other live nodes. */
-    private static long peers(GossipDiscovery running, List<Member> members) {
+    private static long peers(RunningNode running, List<Member> members) {
         return members.stream()
                 .filter(member -> member.status().isLive())
                 .filter(member -> !member.id().equals(running.self()))
@@ -108,7 +107,7 @@ public final class GossipHealthIndicator implements HealthIndicator {
     }
 
     /** Returns instances of this application to which callers could not connect. */
-    private static List<String> unreachable(GossipDiscovery running) {
+    private static List<String> unreachable(RunningNode running) {
         return running.diagnostics().unreachableInstances().stream()
                 .map(instance -> new GossipServiceInstance(instance).toString())
                 .toList();

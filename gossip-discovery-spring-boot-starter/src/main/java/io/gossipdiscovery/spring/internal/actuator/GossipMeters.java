@@ -2,8 +2,8 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.node.NodeAccess;
 import io.gossipdiscovery.internal.node.NodeReports;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.ProblemKind;
@@ -11,7 +11,7 @@ import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.spring.internal.actuator.SelfDescriptor.Encryption;
 import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
-import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -41,11 +41,11 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     private static final String SERVICE = "gossip.service";
     private static final String REJECTED = "rejected.";
 
-    private final GossipNode node;
+    private final NodeLifecycle node;
     private final Map<String, ServiceCaller> called = new ConcurrentHashMap<>();
     private final List<SiteMeters> sites = new CopyOnWriteArrayList<>();
 
-    public GossipMeters(GossipNode node) {
+    public GossipMeters(NodeLifecycle node) {
         this.node = node;
     }
 
@@ -195,7 +195,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
                     .description("Bytes received from other nodes")
                     .register(registry);
         }
-        counter("gossip.cpu.time", running -> NodeAccess.inspect(running).cpuTime().toNanos() / 1e9)
+        counter("gossip.cpu.time", running -> running.diagnostics().cpuTime().toNanos() / 1e9)
                 .baseUnit("seconds")
                 .description("CPU time of the thread that runs the protocol")
                 .register(registry);
@@ -220,23 +220,23 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     }
 
     /** Builds a gauge that is 0 while the node is not running. */
-    private Gauge.Builder<GossipNode> gauge(String name, ToDoubleFunction<GossipDiscovery> value) {
+    private Gauge.Builder<NodeLifecycle> gauge(String name, ToDoubleFunction<RunningNode> value) {
         return Gauge.builder(name, node, valueIfRunning(value)).tag(CLUSTER, node.cluster());
     }
 
-    private FunctionCounter.Builder<GossipNode> counter(String name, String counter) {
+    private FunctionCounter.Builder<NodeLifecycle> counter(String name, String counter) {
         return counter(name, running -> running.diagnostics().counters().get(counter));
     }
 
-    private FunctionCounter.Builder<GossipNode> counter(
-            String name, ToDoubleFunction<GossipDiscovery> value) {
+    private FunctionCounter.Builder<NodeLifecycle> counter(
+            String name, ToDoubleFunction<RunningNode> value) {
         return FunctionCounter.builder(name, node, valueIfRunning(value))
                 .tag(CLUSTER, node.cluster());
     }
 
-    private static ToDoubleFunction<GossipNode> valueIfRunning(
-            ToDoubleFunction<GossipDiscovery> value) {
-        return node -> node.running().map(value::applyAsDouble).orElse(0.0);
+    private static ToDoubleFunction<NodeLifecycle> valueIfRunning(
+            ToDoubleFunction<RunningNode> value) {
+        return node -> node.runningNode().map(value::applyAsDouble).orElse(0.0);
     }
 
     /**
@@ -257,7 +257,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
                 .count();
     }
 
-    private static long count(GossipDiscovery running, MemberStatus status) {
+    private static long count(RunningNode running, MemberStatus status) {
         return running.members().stream().filter(member -> member.status() == status).count();
     }
 

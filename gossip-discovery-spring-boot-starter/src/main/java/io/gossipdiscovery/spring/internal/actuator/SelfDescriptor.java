@@ -1,13 +1,12 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.EncryptionStatus;
 import io.gossipdiscovery.internal.report.NodeActivity;
 import io.gossipdiscovery.internal.report.NodeActivity.Minute;
 import io.gossipdiscovery.internal.report.NodeActivity.RejectedSender;
-import io.gossipdiscovery.internal.report.SeedLookup;
+import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;
@@ -57,7 +56,7 @@ public record SelfDescriptor(
         /** Other machines can use the node or its bridge without a key or a token. */
         UNPROTECTED;
 
-        static Encryption of(GossipDiscovery running) {
+        static Encryption of(RunningNode running) {
             // A bridge that requires no token makes the cluster unprotected, because anyone can
             // register there and receive calls without knowing the cluster's key.
             if (running.members().stream()
@@ -66,7 +65,7 @@ public record SelfDescriptor(
                     .anyMatch(it -> it.kind() == ProblemKind.BRIDGE_OPEN)) {
                 return UNPROTECTED;
             }
-            EncryptionStatus status = NodeAccess.inspect(running).encryption();
+            EncryptionStatus status = running.diagnostics().encryption();
             if (!status.acceptsPlain()) {
                 return ON;
             }
@@ -149,9 +148,9 @@ public record SelfDescriptor(
         }
     }
 
-    static SelfDescriptor of(GossipDiscovery running) {
+    static SelfDescriptor of(RunningNode running) {
         Member self = running.members().get(0);
-        NodeActivity activity = NodeAccess.inspect(running).activity();
+        NodeActivity activity = running.diagnostics().activity();
         return new SelfDescriptor(
                 self.name(),
                 self.id().address().toString(),
@@ -167,8 +166,8 @@ public record SelfDescriptor(
                         .map(uri -> uri.getAuthority())
                         .toList(),
                 Encryption.of(running),
-                Detection.of(NodeAccess.inspect(running).config()),
-                NodeAccess.inspect(running).seeds().stream().map(SeedDescriptor::of).toList(),
+                Detection.of(running.diagnostics().config()),
+                running.diagnostics().seeds().stream().map(SeedDescriptor::of).toList(),
                 activity.rejections(),
                 Minutes.of(activity.minutes()));
     }

@@ -1,9 +1,8 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.internal.report.HistoryEntry.Kind;
 import io.gossipdiscovery.routing.Caller;
@@ -12,7 +11,7 @@ import io.gossipdiscovery.routing.ConnectionFailure;
 import io.gossipdiscovery.routing.Target;
 import io.gossipdiscovery.spring.internal.discovery.HistoryMemberLookup;
 import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
-import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,7 +36,7 @@ public final class CallLog {
     /** The minimum time between two node probes that are triggered by timed-out calls. */
     private static final long PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final GossipNode node;
+    private final NodeLifecycle node;
     private final String service;
     private final Caller<?> caller;
     private final AtomicLong probedNanos = new AtomicLong(System.nanoTime() - PROBE_INTERVAL_NANOS);
@@ -46,9 +45,9 @@ public final class CallLog {
      * The node whose diagnostics currently monitor the calls to this service. Restarting the
      * application context creates a new node.
      */
-    private final AtomicReference<@Nullable GossipDiscovery> watchedBy = new AtomicReference<>();
+    private final AtomicReference<@Nullable RunningNode> watchedBy = new AtomicReference<>();
 
-    public CallLog(GossipNode node, ServiceCaller caller) {
+    public CallLog(NodeLifecycle node, ServiceCaller caller) {
         this.node = node;
         this.service = caller.service();
         this.caller = caller.caller();
@@ -59,7 +58,7 @@ public final class CallLog {
      * pending events.
      */
     void update() {
-        GossipDiscovery running = node.running().orElse(null);
+        RunningNode running = node.runningNode().orElse(null);
         if (running != null
                 && watchedBy.get() != running
                 && watchedBy.getAndSet(running) != running) {
@@ -90,13 +89,15 @@ public final class CallLog {
                                 event.target(),
                                 text(failure));
                 entry.ifPresent(
-                        it -> node.running().ifPresent(running -> ejected(running, it, failure)));
+                        it ->
+                                node.runningNode()
+                                        .ifPresent(running -> ejected(running, it, failure)));
             }
             case OUTLIER_FOUND -> {
                 line.log("{} at {} is an outlier: {}", name, event.target(), event.text());
                 entry.ifPresent(
                         it ->
-                                node.running()
+                                node.runningNode()
                                         .ifPresent(
                                                 running ->
                                                         addToHistory(
@@ -133,24 +134,24 @@ public final class CallLog {
      * that node. This lets a live node warn that it may have registered a wrong address.
      */
     private static void ejected(
-            GossipDiscovery running, CatalogEntry entry, ConnectionFailure failure) {
+            RunningNode running, CatalogEntry entry, ConnectionFailure failure) {
         addToHistory(running, entry, Kind.EJECTED, failure.name());
         // Skip instances of other sites. For them, entry.node() is the node in this site that
         // imported the instance, and that node is not involved in the call.
         if (entry.site().isEmpty()) {
             running.checkNow(entry.node().address());
             if (failure != ConnectionFailure.TIMED_OUT) {
-                NodeAccess.inspect(running).reportUnreachable(entry.node(), entry.instance());
+                running.diagnostics().reportUnreachable(entry.node(), entry.instance());
             }
         }
     }
 
     private static void addToHistory(
-            GossipDiscovery running, CatalogEntry entry, Kind kind, String detail) {
+            RunningNode running, CatalogEntry entry, Kind kind, String detail) {
         Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
         HistoryMemberLookup.of(running, entry)
                 .map(member -> new HistoryEntry(now, kind, member).withDetail(detail))
-                .ifPresent(NodeAccess.inspect(running)::addToHistory);
+                .ifPresent(running.diagnostics()::addToHistory);
     }
 
     /**
@@ -164,7 +165,7 @@ public final class CallLog {
                     .filter(entry -> entry.site().isEmpty())
                     .ifPresent(
                             entry ->
-                                    node.running()
+                                    node.runningNode()
                                             .ifPresent(it -> it.checkNow(entry.node().address())));
         }
     }

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.monitoring;
 
 import io.gossipdiscovery.internal.report.MonitoredInstance;
-import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.spi.MonitoredInstances;
 
 import java.time.Instant;
@@ -11,13 +11,13 @@ import java.util.List;
  * Lists the node's instances for monitoring extensions such as Spring Boot Admin, from the same
  * data as the Prometheus targets.
  */
-public record NodeMonitoredInstances(GossipNode node) implements MonitoredInstances {
+public record NodeMonitoredInstances(NodeLifecycle node) implements MonitoredInstances {
 
     @Override
     public List<Entry> list() {
         return node
-                .running()
-                .map(it -> MonitoredInstance.list(it, Instant.now()))
+                .runningNode()
+                .map(it -> it.diagnostics().monitoredInstances(Instant.now()))
                 .orElse(List.of())
                 .stream()
                 .filter(MonitoredInstance::isCheckable)

@@ -6,8 +6,8 @@ import io.gossipdiscovery.internal.common.UrlParts;
 import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
-import io.gossipdiscovery.internal.node.ClusterKeys;
-import io.gossipdiscovery.internal.node.ThisMachine;
+import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
+import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
@@ -160,7 +160,7 @@ public final class BindMapping {
                 - Stay on this machine: remove %s.
                 - Send packets without encryption: set gossip.discovery.security.mode to 'none'. \
                 Everybody who reaches the port can then redirect calls."""
-                .formatted(ClusterKeys.HOW_TO_CREATE, property);
+                .formatted(EncryptionKey.HOW_TO_CREATE, property);
     }
 
     /**
@@ -200,7 +200,7 @@ public final class BindMapping {
 
     /** Returns whether a network interface of this machine has the IP address. */
     public static boolean isThisMachine(Address address) {
-        return ThisMachine.has(address);
+        return OwnAddresses.has(address);
     }
 
     private static List<Address> literals(List<String> seeds) {

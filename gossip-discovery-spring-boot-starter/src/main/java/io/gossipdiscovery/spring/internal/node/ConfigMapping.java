@@ -4,7 +4,7 @@ import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryPropert
 import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.SeedLists;
+import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
@@ -143,7 +143,7 @@ public final class ConfigMapping {
                         ? text.substring(DNS.length()) + ":" + ownPort(property, properties)
                         : text;
         try {
-            SeedLists.check(seed);
+            Seeds.parse(seed);
             return seed;
         } catch (IllegalArgumentException e) {
             throw new InvalidGossipPropertyException(

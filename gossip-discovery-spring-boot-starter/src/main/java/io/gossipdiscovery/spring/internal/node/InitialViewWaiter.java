@@ -1,10 +1,9 @@
 package io.gossipdiscovery.spring.internal.node;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.common.TextSanitizer;
-import io.gossipdiscovery.internal.node.NodeAccess;
-import io.gossipdiscovery.internal.report.SeedLookup;
+import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.model.Address;
 
 import org.jspecify.annotations.Nullable;
@@ -57,7 +56,7 @@ public final class InitialViewWaiter {
 
     private static final Logger log = LoggerFactory.getLogger(InitialViewWaiter.class);
 
-    private final GossipDiscovery node;
+    private final RunningNode node;
     private final Duration joinTimeout;
     private final long startNanos = System.nanoTime();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
@@ -70,11 +69,10 @@ public final class InitialViewWaiter {
      * @param defaultSeeds the loopback ports at which local applications find each other. If the
      *     node has only these seeds and they refuse connections, there is no cluster to wait for
      */
-    InitialViewWaiter(GossipDiscovery node, Duration joinTimeout, List<String> defaultSeeds) {
+    InitialViewWaiter(RunningNode node, Duration joinTimeout, List<String> defaultSeeds) {
         this.node = node;
         this.joinTimeout = joinTimeout;
-        List<String> seeds =
-                NodeAccess.inspect(node).seeds().stream().map(SeedLookup::source).toList();
+        List<String> seeds = node.diagnostics().seeds().stream().map(SeedLookup::source).toList();
         if (!seeds.isEmpty() && seeds.equals(defaultSeeds) && joinTimeout.isZero()) {
             hasView =
                     seeds.stream()

@@ -1,10 +1,9 @@
 package io.gossipdiscovery.spring.internal.node;
 
-import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.node.NodeAccess;
-import io.gossipdiscovery.internal.node.SeedLists;
-import io.gossipdiscovery.internal.node.ThisMachine;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.TcpProbe;
+import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
+import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spring.internal.node.JoinGate.ReadyNodes;
 
@@ -16,7 +15,7 @@ import java.util.stream.Stream;
  * Supplies the facts from which {@link JoinGate} decides whether a starting application may become
  * ready. They come from the node, from DNS and from probes of the seeds.
  */
-record JoinGateInputs(GossipDiscovery node, List<String> readySeeds) implements JoinGate.Facts {
+record JoinGateInputs(RunningNode node, List<String> readySeeds) implements JoinGate.Facts {
 
     /**
      * The timeout for probing a seed. A machine on the same network refuses a connection within
@@ -34,8 +33,7 @@ record JoinGateInputs(GossipDiscovery node, List<String> readySeeds) implements 
         if (readySeeds.isEmpty()) {
             return ReadyNodes.NOT_CONFIGURED;
         }
-        List<Address> ready =
-                SeedLists.lookUp(readySeeds).stream().filter(it -> !isSelf(it)).toList();
+        List<Address> ready = Seeds.lookUp(readySeeds).stream().filter(it -> !isSelf(it)).toList();
         if (ready.isEmpty()) {
             return ReadyNodes.NONE;
         }
@@ -46,8 +44,8 @@ record JoinGateInputs(GossipDiscovery node, List<String> readySeeds) implements 
 
     @Override
     public boolean areSeedsUnknown() {
-        List<String> seeds = NodeAccess.inspect(node).config().seeds();
-        return !seeds.isEmpty() && SeedLists.lookUp(seeds).isEmpty();
+        List<String> seeds = node.diagnostics().config().seeds();
+        return !seeds.isEmpty() && Seeds.lookUp(seeds).isEmpty();
     }
 
     @Override
@@ -56,9 +54,9 @@ record JoinGateInputs(GossipDiscovery node, List<String> readySeeds) implements 
         // s old. Then add the cached addresses from SeedSource beans, which follow the configured
         // seeds in the node's list.
         return Stream.concat(
-                        SeedLists.lookUp(NodeAccess.inspect(node).config().seeds()).stream(),
-                        NodeAccess.inspect(node).seeds().stream()
-                                .skip(NodeAccess.inspect(node).config().seeds().size())
+                        Seeds.lookUp(node.diagnostics().config().seeds()).stream(),
+                        node.diagnostics().seeds().stream()
+                                .skip(node.diagnostics().config().seeds().size())
                                 .flatMap(it -> it.addresses().stream()))
                 .distinct()
                 .anyMatch(it -> !isSelf(it) && !isMember(it) && !refuses(it));
@@ -66,9 +64,8 @@ record JoinGateInputs(GossipDiscovery node, List<String> readySeeds) implements 
 
     @Override
     public boolean isUnreachable() {
-        List<Address> reachedBy = NodeAccess.inspect(node).reachedBy();
-        List<Address> ready =
-                SeedLists.lookUp(readySeeds).stream().filter(it -> !isSelf(it)).toList();
+        List<Address> reachedBy = node.diagnostics().reachedBy();
+        List<Address> ready = Seeds.lookUp(readySeeds).stream().filter(it -> !isSelf(it)).toList();
         if (reachedBy.stream().anyMatch(it -> ready.isEmpty() || ready.contains(it))
                 || node.registered().isEmpty()) {
             return false;
@@ -81,7 +78,7 @@ record JoinGateInputs(GossipDiscovery node, List<String> readySeeds) implements 
     private boolean isSelf(Address address) {
         Address self = node.self().address();
         return address.equals(self)
-                || address.port() == self.port() && !self.isLoopback() && ThisMachine.has(address);
+                || address.port() == self.port() && !self.isLoopback() && OwnAddresses.has(address);
     }
 
     private boolean isMember(Address address) {

@@ -5,8 +5,8 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.config.StartFailedException;
 import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
 import io.gossipdiscovery.internal.node.NodeReports;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -42,8 +42,8 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     private final NodeConfig config;
     private final Duration grace;
     private final Duration joinTimeout;
-    private final Function<NodeConfig, GossipDiscovery> starter;
-    private volatile @Nullable GossipDiscovery latest;
+    private final Function<NodeConfig, RunningNode> starter;
+    private volatile @Nullable RunningNode latest;
     private volatile boolean running;
     private volatile @Nullable InitialViewWaiter viewWaiter;
     private volatile boolean isClosed;
@@ -56,7 +56,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
      *     the node is leaving
      */
     public NodeLifecycle(NodeConfig config, Duration grace) {
-        this(config, grace, NodeAccess::start);
+        this(config, grace, RunningNode::start);
     }
 
     /**
@@ -68,7 +68,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
      *     the application context starts
      */
     public NodeLifecycle(
-            NodeConfig config, Duration grace, Function<NodeConfig, GossipDiscovery> starter) {
+            NodeConfig config, Duration grace, Function<NodeConfig, RunningNode> starter) {
         this(config, grace, Duration.ZERO, starter);
     }
 
@@ -87,7 +87,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
             NodeConfig config,
             Duration grace,
             Duration joinTimeout,
-            Function<NodeConfig, GossipDiscovery> starter) {
+            Function<NodeConfig, RunningNode> starter) {
         this.joinTimeout = joinTimeout;
         this.config = config;
         this.grace = grace;
@@ -105,19 +105,25 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     }
 
     @Override
-    public GossipDiscovery discovery() {
+    public RunningNode discovery() {
         startedView();
-        return running().orElseThrow(() -> new IllegalStateException("The node is not running"));
+        return runningNode()
+                .orElseThrow(() -> new IllegalStateException("The node is not running"));
     }
 
     @Override
     public Optional<GossipDiscovery> running() {
+        return runningNode().map(GossipDiscovery.class::cast);
+    }
+
+    /** Does the same as {@link #running}, for callers that need the internals of the node. */
+    public Optional<RunningNode> runningNode() {
         return running ? Optional.ofNullable(latest) : Optional.empty();
     }
 
     @Override
     public Catalog catalog() {
-        GossipDiscovery node = latest;
+        RunningNode node = latest;
         return node == null ? NodeReports.EMPTY_CATALOG : node.catalog();
     }
 
@@ -168,7 +174,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     @Override
     public synchronized void start() {
         if (!running) {
-            GossipDiscovery node = startNode();
+            RunningNode node = startNode();
             latest = node;
             running = true;
             List<String> defaultSeeds = ConfigMapping.defaultSeeds(node.self().address());
@@ -182,7 +188,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
      */
     @Override
     public synchronized void stop() {
-        GossipDiscovery node = latest;
+        RunningNode node = latest;
         if (!running || node == null) {
             return;
         }
@@ -202,7 +208,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     @Override
     public synchronized void close() {
         isClosed = true;
-        GossipDiscovery node = latest;
+        RunningNode node = latest;
         if (running && node != null) {
             running = false;
             node.close();
@@ -228,14 +234,14 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
         return PHASE;
     }
 
-    private GossipDiscovery startNode() {
+    private RunningNode startNode() {
         try {
             return startNode(config);
         } catch (StartFailedException e) {
             if (!areDefaultPortsTaken(e)) {
                 throw e;
             }
-            GossipDiscovery node = startNode(config.bind(config.bind().withPorts(0, 0)));
+            RunningNode node = startNode(config.bind(config.bind().withPorts(0, 0)));
             log.info(
                     "Ports {} to {} are in use. This node listens on {} and finds other nodes"
                             + " through these ports. Set gossip.discovery.bind.port to choose a"
@@ -247,8 +253,8 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
         }
     }
 
-    private GossipDiscovery startNode(NodeConfig config) {
-        GossipDiscovery node = starter.apply(config);
+    private RunningNode startNode(NodeConfig config) {
+        RunningNode node = starter.apply(config);
         node.diagnostics().addSetting("spring-boot", SpringBootVersion.getVersion());
         return node;
     }

@@ -4,7 +4,7 @@ import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryPropert
 
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityConfig;
-import io.gossipdiscovery.internal.node.ClusterKeys;
+import io.gossipdiscovery.internal.transport.encryption.KeySource;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.spi.FileSetting;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
@@ -38,7 +38,8 @@ final class SecurityMapping {
     /** Reads the keys, so that the application does not start with an invalid one. */
     static void requireValidKeys(NodeConfig config) {
         boolean isFile = !config.security().keyFile().isBlank();
-        explained(isFile ? "security.key-file" : "security.key", () -> ClusterKeys.check(config));
+        explained(
+                isFile ? "security.key-file" : "security.key", () -> new KeySource(config).read());
     }
 
     private static void requireResolved(String property, String value) {

@@ -1,11 +1,9 @@
 package io.gossipdiscovery.spring.internal.node;
 
-import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.internal.node.JoinGate.Reason;
 import io.gossipdiscovery.spring.internal.settings.JoinProperties;
-import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.jspecify.annotations.Nullable;
@@ -53,13 +51,13 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
      */
     private static final Duration QUIET_TIME = Duration.ofSeconds(5);
 
-    private final GossipNode node;
+    private final NodeLifecycle node;
     private final JoinProperties settings;
     private final List<String> readySeeds;
     private volatile @Nullable String reasonToWait;
     private volatile boolean isOver;
 
-    public StartupJoin(GossipNode node, JoinProperties settings, List<String> readySeeds) {
+    public StartupJoin(NodeLifecycle node, JoinProperties settings, List<String> readySeeds) {
         this.node = node;
         this.settings = settings;
         this.readySeeds = readySeeds;
@@ -79,8 +77,8 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
      */
     @Override
     public void run(ApplicationArguments arguments) {
-        node.running().ifPresent(this::awaitPeers);
-        node.running().ifPresent(this::awaitGate);
+        node.runningNode().ifPresent(this::awaitPeers);
+        node.runningNode().ifPresent(this::awaitGate);
         isOver = true;
     }
 
@@ -94,10 +92,10 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
         return HIGHEST_PRECEDENCE;
     }
 
-    private void awaitPeers(GossipDiscovery running) {
+    private void awaitPeers(RunningNode running) {
         Duration timeout = settings.waitingTime();
 
-        CompletableFuture<Void> joined = NodeAccess.inspect(running).firstPeer();
+        CompletableFuture<Void> joined = running.diagnostics().firstPeer();
         while (canWait(running)) {
             boolean hasJoined = joined.isDone();
             if (hasJoined && peers(running).stream().allMatch(Member::isVisible)) {
@@ -111,7 +109,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
         }
     }
 
-    private void awaitGate(GossipDiscovery running) {
+    private void awaitGate(RunningNode running) {
         boolean isAutomatic = settings.timeout() == null && !running.self().address().isLoopback();
         JoinGate gate = new JoinGate(isAutomatic, node.timeSinceStart());
         JoinGateInputs facts = new JoinGateInputs(running, readySeeds);
@@ -149,18 +147,18 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
      * Returns a snapshot of the join's progress, such as the number of known members. It is only
      * compared with an earlier snapshot to detect a change.
      */
-    private static List<?> progress(GossipDiscovery running) {
+    private static List<?> progress(RunningNode running) {
         return List.of(
                 running.members().size(),
                 running.diagnostics().hasView(),
-                NodeAccess.inspect(running).reachedBy().size());
+                running.diagnostics().reachedBy().size());
     }
 
-    private static boolean canWait(GossipDiscovery running) {
+    private static boolean canWait(RunningNode running) {
         return running.isRunning() && !Thread.currentThread().isInterrupted();
     }
 
-    private String explain(Reason reason, GossipDiscovery running) {
+    private String explain(Reason reason, RunningNode running) {
         String clear = "To become ready anyway, clear gossip.discovery.join.ready-seeds.";
         String cause =
                 switch (reason) {
@@ -186,14 +184,14 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
                 + (seeds.isEmpty() ? "" : " Tried: " + String.join(", ", seeds));
     }
 
-    private static List<Member> peers(GossipDiscovery running) {
+    private static List<Member> peers(RunningNode running) {
         return running.members().stream()
                 .filter(member -> member.status().isLive())
                 .filter(member -> !member.id().equals(running.self()))
                 .toList();
     }
 
-    private void timedOut(GossipDiscovery running, boolean hasJoined) {
+    private void timedOut(RunningNode running, boolean hasJoined) {
         long millis = settings.waitingTime().toMillis();
         if (settings.required() && !hasJoined) {
             throw new InvalidGossipPropertyException(

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.registration;
 
-import io.gossipdiscovery.internal.node.Instances;
+import io.gossipdiscovery.internal.swim.membership.InstanceHostValidator;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -110,7 +110,7 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
     Optional<String> forbiddenHost(Instance instance) {
         return node.running()
                 .map(running -> running.self().address())
-                .flatMap(self -> Instances.hostProblem(instance, self));
+                .flatMap(self -> InstanceHostValidator.at(self).problem(instance));
     }
 
     /** Publishes changes of a registration. Does nothing if it is not registered. */

@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.internal.registration;
 import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
 
 import io.gossipdiscovery.internal.config.BindConfig;
-import io.gossipdiscovery.internal.node.ThisMachine;
+import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -172,7 +172,7 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
                                 ? bind.address()
                                 : bind.advertisedAddress(),
                         1);
-        return given.isWildcard() ? ThisMachine.likeliestAddress().orElse(given) : given;
+        return given.isWildcard() ? OwnAddresses.likeliestAddress().orElse(given) : given;
     }
 
     private void warnIfUnreachable(Instance instance) {

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.jayway.jsonpath.JsonPath;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -139,7 +139,7 @@ class AbsentServicesTest {
     private GossipDiscovery startNode(String service, int port, int gossipPort) {
         GossipNode seed = gateway.getBean(GossipNode.class);
         GossipDiscovery node =
-                NodeAccess.start(
+                RunningNode.start(
                         ConfigMapping.toConfig(
                                 Settings.of(
                                         "bind.port=" + gossipPort,

@@ -23,6 +23,7 @@ import org.springframework.boot.health.contributor.Status;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.List;
 
 class FailedNodeTest {
     private final Applications applications = new Applications();
@@ -62,8 +63,8 @@ class FailedNodeTest {
         volatile boolean mayBind = true;
 
         @Override
-        public GossipDiscovery start(NodeConfig config, SeedSource seeds) {
-            return RunningNode.start(config, seeds, this, this);
+        public RunningNode start(NodeConfig config, SeedSource... seeds) {
+            return RunningNode.start(config, List.of(seeds), this, this);
         }
 
         @Override

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.jayway.jsonpath.JsonPath;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
@@ -185,7 +185,7 @@ class SitesTest {
     }
 
     private GossipDiscovery startNode() {
-        return NodeAccess.start(
+        return RunningNode.start(
                 ConfigMapping.toConfig(
                         Settings.of(
                                 "bind.port=0",

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
@@ -18,6 +17,7 @@ import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestTemplate;
 import org.springframework.web.reactive.function.client.WebClient;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -54,8 +54,8 @@ class Clients {
         final Set<NodeId> from = ConcurrentHashMap.newKeySet();
 
         @Override
-        public GossipDiscovery start(NodeConfig config, SeedSource seeds) {
-            return RunningNode.start(config, seeds, Network.SOCKETS, this);
+        public RunningNode start(NodeConfig config, SeedSource... seeds) {
+            return RunningNode.start(config, List.of(seeds), Network.SOCKETS, this);
         }
 
         @Override

@@ -12,7 +12,7 @@ import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.discovery.SingleNode;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,7 +42,7 @@ class OtherSitesTest {
     private final Applications applications = new Applications();
     private final List<Provider> providers = new ArrayList<>();
     private ConfigurableApplicationContext context;
-    private GossipNode node;
+    private NodeLifecycle node;
     private Provider far;
 
     @BeforeAll
@@ -52,7 +52,7 @@ class OtherSitesTest {
                         "caller",
                         new Class<?>[] {Clients.class},
                         "gossip.discovery.load-balancer.ejection-time=1m");
-        node = context.getBean(GossipNode.class);
+        node = context.getBean(NodeLifecycle.class);
         far = new Provider("any", "far", "test-" + UUID.randomUUID(), "");
         providers.add(far);
         node.discovery()
@@ -144,7 +144,12 @@ class OtherSitesTest {
                                 assertThat(it.getMetadata()).containsEntry("gossip.site", "us");
                             });
         }
-        assertThat(PrometheusTargets.of(node.discovery()).toString())
+        assertThat(
+                        PrometheusTargets.of(
+                                        node.discovery()
+                                                .diagnostics()
+                                                .monitoredInstances(Instant.now()))
+                                .toString())
                 .contains("caller")
                 .doesNotContain("--us");
     }

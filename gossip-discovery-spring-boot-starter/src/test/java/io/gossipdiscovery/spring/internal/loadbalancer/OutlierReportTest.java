@@ -6,8 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.jayway.jsonpath.DocumentContext;
 import com.jayway.jsonpath.JsonPath;
 
-import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -19,7 +18,7 @@ import io.gossipdiscovery.spring.Settings;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.node.ConfigMapping;
-import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -55,9 +54,9 @@ class OutlierReportTest {
 
     private final Applications applications = new Applications();
     private ConfigurableApplicationContext shop;
-    private GossipNode node;
+    private NodeLifecycle node;
     private Caller<ServiceInstance> caller;
-    private GossipDiscovery provider;
+    private RunningNode provider;
 
     private String service;
     private int services;
@@ -70,14 +69,14 @@ class OutlierReportTest {
                         "shop",
                         "management.endpoints.web.exposure.include=gossip,metrics",
                         "logging.level." + CallLog.class.getPackageName() + "=info");
-        node = shop.getBean(GossipNode.class);
+        node = shop.getBean(NodeLifecycle.class);
     }
 
     @BeforeEach
     void register() {
         service = "stock" + ++services;
         provider =
-                NodeAccess.start(
+                RunningNode.start(
                         ConfigMapping.toConfig(
                                 Settings.of(
                                         "bind.port=0",
@@ -154,7 +153,7 @@ class OutlierReportTest {
                 .singleElement()
                 .asString()
                 .contains("is an outlier", "0 of 40");
-        assertThat(NodeAccess.inspect(node.discovery()).history())
+        assertThat(node.discovery().diagnostics().history())
                 .filteredOn(it -> it.kind() == HistoryEntry.Kind.OUTLIER)
                 .filteredOn(it -> it.member().id().equals(provider.self()))
                 .hasSize(1);

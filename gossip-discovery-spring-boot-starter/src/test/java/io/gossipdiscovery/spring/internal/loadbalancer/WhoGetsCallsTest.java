@@ -3,17 +3,16 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
-import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -127,7 +126,7 @@ class WhoGetsCallsTest {
         provider("steady");
         Instance restarted = Instance.of(service, "restarted", "127.0.0.1", 1);
         NodeConfig config = NodeConfig.local().cluster(node().cluster()).seeds(seed());
-        GossipDiscovery process = startProcess(config, restarted);
+        RunningNode process = startProcess(config, restarted);
         for (int i = 0; i < 4; i++) {
             answered(caller, Caller.REST_CLIENT); // ejects it
             process.close();
@@ -168,8 +167,8 @@ class WhoGetsCallsTest {
         assertThat(answered(withoutEjection, client)).isEqualTo(CALLS);
     }
 
-    private static GossipDiscovery node() {
-        return caller.getBean(GossipNode.class).discovery();
+    private static RunningNode node() {
+        return caller.getBean(NodeLifecycle.class).discovery();
     }
 
     private static String seed() {
@@ -183,8 +182,8 @@ class WhoGetsCallsTest {
         return provider;
     }
 
-    private GossipDiscovery startProcess(NodeConfig config, Instance instance) {
-        GossipDiscovery process = NodeAccess.start(config);
+    private RunningNode startProcess(NodeConfig config, Instance instance) {
+        RunningNode process = RunningNode.start(config);
         started.add(process);
         process.register(instance);
         awaitKnown(process, instance);
@@ -196,9 +195,9 @@ class WhoGetsCallsTest {
         awaitKnown(provider.node.discovery(), instance);
     }
 
-    private void awaitKnown(GossipDiscovery owner, Instance instance) {
+    private void awaitKnown(RunningNode owner, Instance instance) {
         for (ConfigurableApplicationContext context : List.of(caller, withoutEjection)) {
-            GossipNode node = context.getBean(GossipNode.class);
+            NodeLifecycle node = context.getBean(NodeLifecycle.class);
             await().atMost(LIMIT)
                     .pollInterval(Duration.ofMillis(10))
                     .until(
@@ -244,7 +243,7 @@ class WhoGetsCallsTest {
     }
 
     private long ejections() {
-        return NodeAccess.inspect(node()).history().stream()
+        return node().diagnostics().history().stream()
                 .filter(entry -> entry.kind() == HistoryEntry.Kind.EJECTED)
                 .filter(entry -> entry.member().name().startsWith(service + "/"))
                 .count();

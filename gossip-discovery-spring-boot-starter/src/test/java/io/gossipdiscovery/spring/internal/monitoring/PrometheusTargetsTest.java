@@ -10,6 +10,7 @@ import io.gossipdiscovery.spring.discovery.SingleNode;
 
 import org.junit.jupiter.api.Test;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -30,7 +31,12 @@ class PrometheusTargetsTest {
             single.node.discovery().register(Instance.of("stock", "stock-1", "127.0.0.1", 8080));
             single.await("stock", entries -> !entries.isEmpty());
 
-            assertThat(PrometheusTargets.of(single.node.discovery()))
+            assertThat(
+                            PrometheusTargets.of(
+                                    single.node
+                                            .discovery()
+                                            .diagnostics()
+                                            .monitoredInstances(Instant.now())))
                     .extracting(it -> it.get("targets"))
                     .containsExactly(List.of("127.0.0.1:8080"), List.of("127.0.0.1:8081"));
         }

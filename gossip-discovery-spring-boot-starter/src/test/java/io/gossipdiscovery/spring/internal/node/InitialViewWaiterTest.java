@@ -9,7 +9,8 @@ import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.node.MemoryNetwork;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.NodeStarter;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.Settings;
@@ -84,7 +85,7 @@ class InitialViewWaiterTest {
         assertThat(blocking).isNotDone();
         assertThat(reactive).isNotDone();
 
-        try (GossipDiscovery seed = NodeAccess.start(config)) {
+        try (GossipDiscovery seed = RunningNode.start(config)) {
             seed.register(Instance.of("stock", "stock-1", "127.0.0.1", 8080));
             await().atMost(LIMIT).until(() -> !seed.catalog().all("stock").isEmpty());
             seeds.set(List.of(seed.self().address()));
@@ -110,7 +111,7 @@ class InitialViewWaiterTest {
         FutureTask<Catalog> lookUp = new FutureTask<>(() -> node.awaitCatalog("stock"));
         Thread thread = new Thread(lookUp);
 
-        try (GossipDiscovery fresh = network.start(plain.bind("10.0.0.2", 7946), List::of)) {
+        try (GossipDiscovery fresh = network.start(plain.bind("10.0.0.2", 7946))) {
             await().atMost(LIMIT).until(node.discovery().diagnostics()::hasView);
             assertThat(fresh.members()).hasSize(2);
             var reactive =
@@ -204,7 +205,7 @@ class InitialViewWaiterTest {
     @ValueSource(booleans = {true, false})
     void theSecondNodeOnAMachineFindsTheFirstIfItHasTheSameCluster(
             boolean isSame, CapturedOutput output) {
-        try (GossipDiscovery first = NodeAccess.start(isSame ? config : config.cluster("other"))) {
+        try (GossipDiscovery first = RunningNode.start(isSame ? config : config.cluster("other"))) {
             first.register(Instance.of("stock", "stock-1", "127.0.0.1", 8080));
             List<String> local =
                     List.of(SILENT_SEED.get(0).toString(), first.self().address().toString());
@@ -220,7 +221,10 @@ class InitialViewWaiterTest {
     private GossipDiscoveryClient client(Duration joinTimeout) {
         node =
                 new NodeLifecycle(
-                        config, Duration.ZERO, joinTimeout, it -> NodeAccess.start(it, seeds::get));
+                        config,
+                        Duration.ZERO,
+                        joinTimeout,
+                        it -> NodeStarter.SOCKETS.start(it, seeds::get));
         return new GossipDiscoveryClient(node, 0, List.of());
     }
 }

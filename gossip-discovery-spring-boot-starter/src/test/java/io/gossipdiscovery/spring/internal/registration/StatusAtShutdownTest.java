@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.internal.registration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
@@ -85,8 +84,8 @@ class StatusAtShutdownTest {
         volatile InstanceStatus last;
 
         @Override
-        public GossipDiscovery start(NodeConfig config, SeedSource seeds) {
-            return RunningNode.start(config, seeds, Network.SOCKETS, this);
+        public RunningNode start(NodeConfig config, SeedSource... seeds) {
+            return RunningNode.start(config, List.of(seeds), Network.SOCKETS, this);
         }
 
         @Override

@@ -1,11 +1,10 @@
 package io.gossipdiscovery.fuzzing.reading;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.netty.channel.embedded.EmbeddedChannel;
 
@@ -19,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 /** A node with fixed services, and an event loop whose time the test controls. */
 final class ListedServices implements AutoCloseable {
     final EmbeddedChannel channel = new EmbeddedChannel();
-    private final GossipDiscovery node =
-            NodeAccess.start(
+    private final RunningNode node =
+            RunningNode.start(
                     NodeConfig.local().cluster("fuzz-" + UUID.randomUUID()).bind("127.0.0.1", 0));
     final BridgeContext context =
             new BridgeContext(

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -56,7 +55,7 @@ final class SiteProcess {
     private final String network;
     private final String weightFile;
     private final NodeConfig config;
-    private final Map<String, GossipDiscovery> nodes = new ConcurrentHashMap<>();
+    private final Map<String, RunningNode> nodes = new ConcurrentHashMap<>();
     private final Map<String, LinkNode> linkNodes = new ConcurrentHashMap<>();
     private final ContinuousCaller caller = new ContinuousCaller();
     private final HostileProxy proxy = new HostileProxy();
@@ -158,7 +157,7 @@ final class SiteProcess {
     private void start(String node) throws IOException {
         serve(network + node, site);
         var reporter = new FactReporter(site, Integer.parseInt(node), fact -> print(fact.line()));
-        GossipDiscovery discovery = RunningNode.start(config.bind(network + node, 7946), reporter);
+        RunningNode discovery = RunningNode.start(config.bind(network + node, 7946), reporter);
         reporter.watch(discovery);
         nodes.put(node, discovery);
     }
@@ -193,7 +192,7 @@ final class SiteProcess {
         linkNodes.put(node, LinkNode.start(node(node), SiteSettings.parse(own, settings)));
     }
 
-    private GossipDiscovery node(String node) {
+    private RunningNode node(String node) {
         return Objects.requireNonNull(nodes.get(node), () -> "Node " + node + " does not run");
     }
 

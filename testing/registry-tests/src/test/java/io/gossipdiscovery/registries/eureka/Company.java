@@ -2,12 +2,11 @@ package io.gossipdiscovery.registries.eureka;
 
 import com.sun.net.httpserver.HttpServer;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.registries.clients.Child;
 import io.gossipdiscovery.registries.clients.OldApplication;
@@ -52,10 +51,10 @@ final class Company implements AutoCloseable {
             NodeConfig.lan().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0);
 
     /** A node that only looks on, and is the seed of the others. */
-    final GossipDiscovery observer = add(NodeAccess.start(config));
+    final RunningNode observer = add(RunningNode.start(config));
 
     /** A bridge with a node of its own. */
-    record Agent(GossipDiscovery node, Bridge bridge) {
+    record Agent(RunningNode node, Bridge bridge) {
         int port() {
             return bridge.addresses().get(Api.EUREKA).getPort();
         }
@@ -96,13 +95,13 @@ final class Company implements AutoCloseable {
         return closeable;
     }
 
-    GossipDiscovery node() {
-        return add(NodeAccess.start(config.seeds(observer.self().address().toString())));
+    RunningNode node() {
+        return add(RunningNode.start(config.seeds(observer.self().address().toString())));
     }
 
     /** Starts a bridge, which copies from the Eureka servers at some ports. */
     Agent bridge(int port, Integer... copyFrom) {
-        GossipDiscovery node = node();
+        RunningNode node = node();
         List<URI> servers = Stream.of(copyFrom).map(it -> URI.create(url(it))).toList();
         BridgeConfig settings =
                 BridgeConfig.create().withPort(Api.EUREKA, "" + port).withCopyFrom(servers);
@@ -146,7 +145,7 @@ final class Company implements AutoCloseable {
             NodeConfig config =
                     NodeConfig.lan().cluster(arguments[0]).bind("127.0.0.1", 0).seeds(arguments[1]);
             Bridge.start(
-                    NodeAccess.start(config),
+                    RunningNode.start(config),
                     BridgeConfig.create().withPort(Api.EUREKA, arguments[2]));
             Thread.currentThread().join();
         }

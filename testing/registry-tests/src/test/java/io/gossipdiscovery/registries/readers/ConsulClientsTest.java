@@ -10,8 +10,8 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.config.Api;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.PrometheusTargets;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -254,11 +255,15 @@ class ConsulClientsTest {
                 .hold(
                         Instance.of("old", "old", SECOND, 80).withMetadata(actuator),
                         Holding.ELSEWHERE);
-        GossipDiscovery crashed = shop.start(Instance.of("ledger", "crashed", "127.0.0.1", 70));
+        RunningNode crashed = shop.start(Instance.of("ledger", "crashed", "127.0.0.1", 70));
         crashed.close();
         await().atMost(Shop.LIMIT).until(() -> shop.node.catalog().all("ledger").isEmpty());
 
-        JsonElement starter = new Gson().toJsonTree(PrometheusTargets.of(shop.node));
+        JsonElement starter =
+                new Gson()
+                        .toJsonTree(
+                                PrometheusTargets.of(
+                                        shop.node.diagnostics().monitoredInstances(Instant.now())));
 
         assertThat(starter.getAsJsonArray()).hasSize(4);
         for (Api api : List.of(Api.CONSUL, Api.PROMETHEUS)) {

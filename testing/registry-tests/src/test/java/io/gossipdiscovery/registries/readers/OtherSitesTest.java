@@ -6,10 +6,10 @@ import static io.gossipdiscovery.registries.readers.Shop.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
@@ -82,7 +82,7 @@ class OtherSitesTest {
     }
 
     private void assertFailsOverAndComesBack(Callable<Collection<String>> hosts) {
-        GossipDiscovery near = shop.start(shop.serve(FIRST));
+        RunningNode near = shop.start(shop.serve(FIRST));
         Shop.assertSees(hosts, "at the start", FIRST);
         shop.kill(near, FIRST);
         Shop.assertSees(hosts, "after the kill", SECOND);

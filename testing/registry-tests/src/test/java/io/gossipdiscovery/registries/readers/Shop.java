@@ -6,12 +6,11 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.sun.net.httpserver.HttpServer;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 
@@ -48,7 +47,7 @@ final class Shop implements AutoCloseable {
 
     private final NodeConfig config =
             NodeConfig.local().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0);
-    final GossipDiscovery node = NodeAccess.start(config);
+    final RunningNode node = RunningNode.start(config);
     private final Bridge bridge =
             Bridge.start(
                     node,
@@ -56,7 +55,7 @@ final class Shop implements AutoCloseable {
                             .withPort(Api.CONSUL, "0")
                             .withPort(Api.DNS, "0")
                             .withPort(Api.PROMETHEUS, "0"));
-    private final List<GossipDiscovery> nodes = new ArrayList<>(List.of(node));
+    private final List<RunningNode> nodes = new ArrayList<>(List.of(node));
     private final Map<String, HttpServer> servers = new HashMap<>();
 
     /** The port of all instances. */
@@ -118,14 +117,14 @@ final class Shop implements AutoCloseable {
     }
 
     /** Ends a node and the web server of its host without a word to the other nodes. */
-    void kill(GossipDiscovery member, String host) {
+    void kill(RunningNode member, String host) {
         servers.remove(host).stop(0);
         member.close();
     }
 
     /** Starts a node with these instances. */
-    GossipDiscovery start(Instance... instances) {
-        GossipDiscovery member = NodeAccess.start(config.seeds(node.self().address().toString()));
+    RunningNode start(Instance... instances) {
+        RunningNode member = RunningNode.start(config.seeds(node.self().address().toString()));
         nodes.add(member);
         member.replace(List.of(), List.of(instances));
         await().atMost(LIMIT).until(() -> List.of(instances).stream().allMatch(this::isListed));
@@ -148,7 +147,7 @@ final class Shop implements AutoCloseable {
 
     /** Kills, stops and restarts an instance beside {@link #FIRST}, which must be running. */
     void assertFollowsChanges(Callable<Collection<String>> hostsOfClient) {
-        GossipDiscovery second = start(serve(SECOND));
+        RunningNode second = start(serve(SECOND));
         assertSees(hostsOfClient, "after the start", FIRST, SECOND);
         second.close();
         assertSees(hostsOfClient, "after the kill", FIRST);
@@ -205,7 +204,7 @@ final class Shop implements AutoCloseable {
     @Override
     public void close() {
         bridge.close();
-        nodes.forEach(GossipDiscovery::close);
+        nodes.forEach(RunningNode::close);
         servers.values().forEach(server -> server.stop(0));
     }
 }

@@ -3,7 +3,7 @@ package io.gossipdiscovery.bench.libraries.node;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ final class GossipDiscoveryNode implements Node {
 
     GossipDiscoveryNode(int port, int seed) {
         node =
-                NodeAccess.start(
+                RunningNode.start(
                         NodeConfig.lan()
                                 .bind("127.0.0.1", port)
                                 .seeds("127.0.0.1:" + seed)

@@ -4,7 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
-import io.gossipdiscovery.internal.node.Instances;
+import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.routing.Route;
 
@@ -80,7 +80,7 @@ record ConsulJson(String datacenter) {
                 .filter(
                         it ->
                                 !ConsulTags.isTag(it.getKey())
-                                        && !it.getKey().equals(Instances.EUREKA_METADATA))
+                                        && !it.getKey().equals(MetadataKeys.EUREKA))
                 .forEach(it -> json.addProperty(it.getKey(), it.getValue()));
         json.addProperty("secure", Boolean.toString(instance.secure())); // for Spring Cloud Consul
         return json;

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.bridge.internal.eureka;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.access.Party;
 import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
 import io.gossipdiscovery.bridge.internal.access.TokenChange;
@@ -23,6 +22,7 @@ import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.ProblemKind;
@@ -53,7 +53,7 @@ public final class EurekaApi implements RequestHandler {
 
     private final RefusalLog refusals = new RefusalLog();
     private final BridgeContext context;
-    private final GossipDiscovery node;
+    private final RunningNode node;
     private final ReadinessTracker readiness;
     private final HostNameCache names;
     private final Registry registry;

@@ -4,7 +4,7 @@ import io.gossipdiscovery.bridge.internal.link.InstanceGroup;
 import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.SharedMetadata;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
-import io.gossipdiscovery.internal.node.Instances;
+import io.gossipdiscovery.internal.swim.membership.InstanceHostValidator;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -109,7 +109,7 @@ final class ImportValidator {
             String service = sent.key().service();
             if (wanted.contains(service) && sent.port() != 0) {
                 Instance it = asImport(service, sent);
-                boolean isForbidden = Instances.hostProblem(it, node).isPresent();
+                boolean isForbidden = InstanceHostValidator.at(node).problem(it).isPresent();
                 imports.add(new Import(service, it, LocalAddresses.of(it), isForbidden));
             }
         }

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.link;
 
-import io.gossipdiscovery.internal.node.Instances;
+import io.gossipdiscovery.internal.swim.message.InstanceCodec;
 import io.gossipdiscovery.model.Instance;
 
 import java.nio.ByteBuffer;
@@ -34,7 +34,7 @@ public final class InstanceGroup {
     public Content content() {
         List<String> problems = new ArrayList<>();
         List<Instance> instances =
-                Instances.decodeAll(bytes, InstanceGroups.MAX_INSTANCES, problems::add);
+                InstanceCodec.decodeAll(bytes, InstanceGroups.MAX_INSTANCES, problems::add);
         return new Content(instances, problems.size());
     }
 

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.link;
 
-import io.gossipdiscovery.internal.node.Instances;
+import io.gossipdiscovery.internal.swim.message.InstanceCodec;
 import io.gossipdiscovery.model.Instance;
 
 import java.nio.ByteBuffer;
@@ -69,7 +69,7 @@ public final class InstanceGroups {
             CRC32 crc = new CRC32();
             crc.update(instance.key().toString().getBytes(StandardCharsets.UTF_8));
             group = (int) (crc.getValue() % COUNT);
-            bytes = Instances.encode(instance);
+            bytes = InstanceCodec.encode(instance);
         }
 
         public int size() {

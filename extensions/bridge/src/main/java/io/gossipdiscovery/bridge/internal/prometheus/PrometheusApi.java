@@ -2,13 +2,14 @@ package io.gossipdiscovery.bridge.internal.prometheus;
 
 import com.google.gson.Gson;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.Response;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.PrometheusTargets;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +20,7 @@ import java.util.function.BooleanSupplier;
  *
  * @param others answers all other paths
  */
-public record PrometheusApi(GossipDiscovery node, BooleanSupplier isReady, RequestHandler others)
+public record PrometheusApi(RunningNode node, BooleanSupplier isReady, RequestHandler others)
         implements RequestHandler {
     @Override
     public CompletableFuture<Response> handle(Request request) {
@@ -39,7 +40,12 @@ public record PrometheusApi(GossipDiscovery node, BooleanSupplier isReady, Reque
             throw HttpStatusException.notReady();
         }
         return CompletableFuture.completedFuture(
-                Response.json(new Gson().toJson(PrometheusTargets.of(node))));
+                Response.json(
+                        new Gson()
+                                .toJson(
+                                        PrometheusTargets.of(
+                                                node.diagnostics()
+                                                        .monitoredInstances(Instant.now())))));
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.gossipdiscovery.bridge.internal.prometheus;
 
 import com.google.gson.JsonObject;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Request;
@@ -14,7 +13,7 @@ import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.Diagnostics;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
 
@@ -82,11 +81,11 @@ public record StatusApi(
      */
     private boolean isUnprotected() {
         return context.config().open().stream().anyMatch(it -> it != Api.DNS)
-                || NodeAccess.inspect(context.node()).encryption().isUnprotected();
+                || context.node().diagnostics().encryption().isUnprotected();
     }
 
     private String metrics() {
-        GossipDiscovery node = context.node();
+        RunningNode node = context.node();
         PrometheusTextWriter out = new PrometheusTextWriter(node.cluster());
         context.counters()
                 .snapshot()

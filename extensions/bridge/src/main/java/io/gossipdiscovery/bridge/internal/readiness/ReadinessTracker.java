@@ -1,6 +1,5 @@
 package io.gossipdiscovery.bridge.internal.readiness;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.registry.ClusterRegistrations;
@@ -8,6 +7,7 @@ import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.Subscription;
@@ -54,7 +54,7 @@ public final class ReadinessTracker {
     private static final Logger log = BackgroundLog.getLogger(ReadinessTracker.class);
 
     private final BridgeContext context;
-    private final GossipDiscovery node;
+    private final RunningNode node;
     private final long startNanos = System.nanoTime();
     private volatile boolean knowsClients;
     private volatile boolean isReady;

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 
@@ -32,7 +32,7 @@ public final class DoubleRegistrationWarnings {
     private final MemberClients members;
     private final Set<String> logged = new HashSet<>();
 
-    public DoubleRegistrationWarnings(GossipDiscovery node) {
+    public DoubleRegistrationWarnings(RunningNode node) {
         members = new MemberClients(ClusterNode.of(node));
     }
 

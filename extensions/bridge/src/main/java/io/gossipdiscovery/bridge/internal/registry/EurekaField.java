@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
-import io.gossipdiscovery.internal.node.Instances;
+import io.gossipdiscovery.internal.swim.membership.InstanceHostValidator;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 
@@ -135,13 +135,13 @@ public enum EurekaField {
      */
     boolean allows(String value, Address node) {
         if (this == IP) {
-            return Instances.isAllowedHost(value, node);
+            return InstanceHostValidator.at(node).allows(value);
         }
         if (this == ORIGINAL_HOST) {
             return value.matches("[\\p{L}\\w.-]+")
-                    && Instances.isAllowedUrl("http://" + value, node);
+                    && InstanceHostValidator.at(node).allowsUrl("http://" + value);
         }
-        return !isUrl() || value.isEmpty() || Instances.isAllowedUrl(value, node);
+        return !isUrl() || value.isEmpty() || InstanceHostValidator.at(node).allowsUrl(value);
     }
 
     private boolean isUrl() {

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.node.Instances;
+import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -30,7 +30,7 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
      * contains the Eureka fields that differ from their defaults, such as {@code ip=10.0.0.7
      * t=1767225600000}.
      */
-    public static final String MARK = Instances.EUREKA_METADATA;
+    public static final String MARK = MetadataKeys.EUREKA;
 
     private static final Pattern NEEDS_ESCAPE = Pattern.compile("[% \\p{Cc}]");
     private static final Pattern ESCAPE = Pattern.compile("%(\\p{XDigit}{2})");

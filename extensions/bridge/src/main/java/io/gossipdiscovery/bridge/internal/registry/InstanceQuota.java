@@ -1,6 +1,9 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
-import io.gossipdiscovery.internal.node.Instances;
+import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.swim.message.MetadataCodec;
+import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 
 import java.util.Collection;
@@ -24,7 +27,7 @@ public final class InstanceQuota {
     /**
      * The number of normal-sized instances that a node can announce on behalf of other processes.
      */
-    public static final int TOTAL = Instances.MAX_HELD;
+    public static final int TOTAL = Limits.HELD_INSTANCES;
 
     private static final double SHARE = 0.8;
 
@@ -32,7 +35,7 @@ public final class InstanceQuota {
      * The encoded size in bytes up to which an instance counts as one unit of the quota. A larger
      * instance counts proportionally more.
      */
-    private static final double ORDINARY_BYTES = (double) Instances.MAX_HELD_BYTES / TOTAL;
+    private static final double ORDINARY_BYTES = (double) Limits.FULL_HELD_BYTES / TOTAL;
 
     private static final double ORDINARY_ENTRIES = 20;
 
@@ -52,7 +55,8 @@ public final class InstanceQuota {
     public static double sizeOf(Instance instance) {
         double size =
                 Math.max(
-                        Instances.heldBytes(instance) / ORDINARY_BYTES,
+                        MetadataCodec.size(new HeldInstance(instance, Holding.ELSEWHERE, 1, false))
+                                / ORDINARY_BYTES,
                         instance.metadata().size() / ORDINARY_ENTRIES);
         // Sizes are multiples of 1/64, so that adding and subtracting them causes no rounding
         // errors.

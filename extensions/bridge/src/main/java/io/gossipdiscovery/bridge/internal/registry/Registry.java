@@ -8,7 +8,7 @@ import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.common.BackgroundLog;
-import io.gossipdiscovery.internal.node.Instances;
+import io.gossipdiscovery.internal.swim.membership.InstanceHostValidator;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 
@@ -394,7 +394,8 @@ public final class Registry {
      * Validates the hosts in a client's registration by the same rules as the node's own instances.
      */
     private EurekaRegistration checked(EurekaRegistration sent) {
-        Optional<String> problem = Instances.hostProblem(sent.instance(), node.self().address());
+        Optional<String> problem =
+                InstanceHostValidator.at(node.self().address()).problem(sent.instance());
         if (problem.isPresent()) {
             throw new IllegalArgumentException(problem.get());
         }

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
-import io.gossipdiscovery.internal.node.Instances;
+import io.gossipdiscovery.internal.swim.membership.InstanceHostValidator;
 import io.gossipdiscovery.model.Address;
 
 import java.net.InetAddress;
@@ -27,8 +27,8 @@ public final class AllowedAddresses {
                 Stream.of(InetAddress.getAllByName(name))
                         .filter(
                                 it ->
-                                        Instances.isAllowedHost(
-                                                Address.of(it, node.port()).host(), node))
+                                        InstanceHostValidator.at(node)
+                                                .allows(Address.of(it, node.port()).host()))
                         .toList();
         if (allowed.isEmpty()) {
             throw new UnknownHostException(name + " has no address that other machines may use");

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.netty.channel.EventLoop;
 
 /**
@@ -11,4 +11,4 @@ import io.netty.channel.EventLoop;
  *     be blocked
  */
 public record BridgeContext(
-        GossipDiscovery node, BridgeConfig config, EventLoop loop, BridgeCounters counters) {}
+        RunningNode node, BridgeConfig config, EventLoop loop, BridgeCounters counters) {}

@@ -3,7 +3,7 @@ package io.gossipdiscovery.bridge.internal.runtime;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.HeldInstances;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -40,7 +40,7 @@ public interface ClusterNode {
     /** Returns the instances that were recently removed from the catalog. */
     List<Instance> endedInstances();
 
-    static ClusterNode of(GossipDiscovery node) {
+    static ClusterNode of(RunningNode node) {
         return new ClusterNode() {
             @Override
             public NodeId self() {
@@ -79,7 +79,7 @@ public interface ClusterNode {
 
             @Override
             public boolean hasOtherSeeds() {
-                return NodeAccess.inspect(node).seeds().stream()
+                return node.diagnostics().seeds().stream()
                         .anyMatch(seed -> !seed.addresses().equals(List.of(self().address())));
             }
 
@@ -90,7 +90,7 @@ public interface ClusterNode {
 
             @Override
             public List<Instance> endedInstances() {
-                return NodeAccess.inspect(node).endedInstances().stream()
+                return node.diagnostics().endedInstances().stream()
                         .map(EndedInstance::instance)
                         .toList();
             }

@@ -12,7 +12,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.gson.JsonObject;
 import com.sun.net.httpserver.HttpServer;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
@@ -20,6 +19,7 @@ import io.gossipdiscovery.bridge.internal.eureka.Clients.Answer;
 import io.gossipdiscovery.bridge.internal.registry.Nodes;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.MemoryNetwork;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -52,7 +52,7 @@ class EurekaApiTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
     private final Nodes nodes = new Nodes();
-    private final GossipDiscovery node = nodes.start();
+    private final RunningNode node = nodes.start();
     private final List<AutoCloseable> closeables = new ArrayList<>();
     private volatile String authorization;
 
@@ -64,7 +64,7 @@ class EurekaApiTest {
         nodes.close();
     }
 
-    private Bridge start(GossipDiscovery on, BridgeConfig config) {
+    private Bridge start(RunningNode on, BridgeConfig config) {
         Bridge bridge = Bridge.start(on, config);
         closeables.add(bridge);
         return bridge;
@@ -138,9 +138,9 @@ class EurekaApiTest {
     void aMemberWhoseGossipFailsStaysUpUntilItEnds() throws IOException {
         MemoryNetwork network = new MemoryNetwork();
         NodeConfig config = NodeConfig.local().bind("127.0.0.1", 0);
-        List<GossipDiscovery> members = new ArrayList<>();
+        List<RunningNode> members = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            GossipDiscovery member =
+            RunningNode member =
                     network.start(
                             config,
                             () -> List.of(Address.of("127.0.0.1", MemoryNetwork.FIRST_PORT)));
@@ -148,7 +148,7 @@ class EurekaApiTest {
             members.add(member);
             closeables.add(member);
         }
-        GossipDiscovery first = members.get(0);
+        RunningNode first = members.get(0);
         Bridge bridge = start(first, CONFIG.withCopyFrom(List.of(oldServer(ONE))));
         awaitText(bridge, "GET vips/stock", "\"UP_3_\"");
 
@@ -377,9 +377,9 @@ class EurekaApiTest {
     @Test
     void eachNewBridgeHasTheClientsOfTheOneBeforeAlthoughTheOldServerIsGone() throws IOException {
         Bridge bridge = ready(CONFIG, ONE);
-        GossipDiscovery holder = node;
+        RunningNode holder = node;
         for (int i = 0; i < 2; i++) {
-            GossipDiscovery next = nodes.start();
+            RunningNode next = nodes.start();
             Bridge second =
                     start(
                             next,

@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.consul.ConsulTags;
 import io.gossipdiscovery.bridge.internal.registry.Nodes;
 import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 
 import org.junit.jupiter.api.AfterEach;
@@ -35,7 +35,7 @@ class PartiesTest {
     private static final String ORDERS = "orders-0123456789abcdef";
 
     private final Nodes nodes = new Nodes();
-    private final GossipDiscovery node = nodes.start();
+    private final RunningNode node = nodes.start();
     private Path tokens;
     private Bridge bridge;
 

@@ -3,12 +3,11 @@ package io.gossipdiscovery.bridge.internal.exports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.node.MemoryNetwork;
-import io.gossipdiscovery.internal.node.SeedLists;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 
@@ -25,8 +24,8 @@ class ExportReadinessTest {
 
     @Test
     void aPeerThatKnowsNoExportProvesNothingWhileASeedIsMissing() {
-        try (GossipDiscovery fresh = start(2);
-                GossipDiscovery link = start(1, "10.0.0.2:7946", "10.0.0.3:7946")) {
+        try (RunningNode fresh = start(2);
+                RunningNode link = start(1, "10.0.0.2:7946", "10.0.0.3:7946")) {
             await().until(() -> link.diagnostics().hasView() && !link.diagnostics().isJoining());
             ExportReadiness knowledge = new ExportReadiness(ClusterNode.of(link), List.of("stock"));
 
@@ -48,8 +47,8 @@ class ExportReadinessTest {
                         Instant.EPOCH,
                         Duration.ZERO,
                         "");
-        try (GossipDiscovery fresh = start(2);
-                GossipDiscovery link = start(1, "10.0.0.2:7946")) {
+        try (RunningNode fresh = start(2);
+                RunningNode link = start(1, "10.0.0.2:7946")) {
             link.held().announce(toEu);
             ExportReadiness knowledge = new ExportReadiness(ClusterNode.of(link), List.of("stock"));
             await().until(() -> knowledge.isReady(0));
@@ -60,12 +59,12 @@ class ExportReadinessTest {
         }
     }
 
-    private GossipDiscovery start(int number, String... seeds) {
+    private RunningNode start(int number, String... seeds) {
         NodeConfig config =
                 NodeConfig.local()
                         .bind("10.0.0." + number, 7946)
                         .security(it -> it.withMode(SecurityMode.NONE))
                         .seeds(seeds);
-        return network.start(config, SeedLists.of(config.seeds(), List.of()));
+        return network.start(config);
     }
 }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.bridge.internal.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
 import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
@@ -13,7 +12,7 @@ import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.swim.membership.ReceivedMetadata;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.Rumor;
@@ -53,7 +52,7 @@ class EntrancesTest {
     void allEntrancesAgreeWithAMember(String advertised, long seed) {
         Random random = new Random(seed);
         Set<Boolean> answers = new HashSet<>();
-        try (GossipDiscovery node = start(advertised)) {
+        try (RunningNode node = start(advertised)) {
             for (int i = 0; i < 200; i++) {
                 String host = host(random);
                 boolean isAllowed = isKeptByAMember(Instance.of("orders", "1", host, 80), node);
@@ -66,8 +65,8 @@ class EntrancesTest {
         assertThat(answers).as("the generator makes hosts of both kinds").hasSize(2);
     }
 
-    private static GossipDiscovery start(String advertised) {
-        return NodeAccess.start(
+    private static RunningNode start(String advertised) {
+        return RunningNode.start(
                 NodeConfig.local()
                         .cluster("test-" + UUID.randomUUID())
                         .bind("127.0.0.1", 0)
@@ -100,7 +99,7 @@ class EntrancesTest {
         return all.get(random.nextInt(all.size()));
     }
 
-    private static boolean isKeptByAMember(Instance instance, GossipDiscovery owner) {
+    private static boolean isKeptByAMember(Instance instance, RunningNode owner) {
         NodeId id = owner.self();
         byte[] content =
                 MetadataCodec.encode(new NodeMetadata(1, new TreeMap<>(), List.of(instance)));
@@ -110,7 +109,7 @@ class EntrancesTest {
                 .isEmpty();
     }
 
-    private static void checkAsHost(GossipDiscovery node, String host, boolean isAllowed) {
+    private static void checkAsHost(RunningNode node, String host, boolean isAllowed) {
         Instance instance = Instance.of("orders", "1", host, 80);
         Instance managed =
                 instance.withHost(GOOD_HOST)
@@ -139,7 +138,7 @@ class EntrancesTest {
                 .hasSize(isAllowed ? 1 : 0);
     }
 
-    private static void checkInEurekasFields(GossipDiscovery node, String host, boolean isAllowed) {
+    private static void checkInEurekasFields(RunningNode node, String host, boolean isAllowed) {
         EurekaRegistration usual =
                 EurekaRegistration.unpack(Instance.of("cart", "1", GOOD_HOST, 80));
         String url = "https://user@" + (host.contains(":") ? "[" + host + "]" : host) + "/x";
@@ -155,7 +154,7 @@ class EntrancesTest {
         assertThat(listed).as("ipAddr and URLs with %s", host).isEqualTo(isAllowed ? sent : usual);
     }
 
-    private static Registry registry(GossipDiscovery node) {
+    private static Registry registry(RunningNode node) {
         return new Registry(ClusterNode.of(node), new BridgeCounters(), ServicePatterns.NONE, 0);
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
@@ -79,7 +79,7 @@ class ImportQuotaTest {
                 new ImportQuota().divide(sites.get(0), services, Set.of(), List.of());
 
         assertThat(share.imports()).hasSizeBetween(1500, 1999);
-        try (GossipDiscovery node = NodeAccess.start(NodeConfig.local())) {
+        try (GossipDiscovery node = RunningNode.start(NodeConfig.local())) {
             share.imports().values().forEach(it -> node.held().hold(it, Holding.ELSEWHERE));
             for (String site : sites) {
                 node.held()

@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.MonitoredInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -58,9 +57,10 @@ class PrometheusApiTest {
 
     @Test
     void aCrashedInstanceStaysForAWhileIfAnotherOneRuns() {
-        try (GossipDiscovery other =
-                NodeAccess.start(
-                        NodeAccess.inspect(bridge.node)
+        try (RunningNode other =
+                RunningNode.start(
+                        bridge.node
+                                .diagnostics()
                                 .config()
                                 .seeds(bridge.node.self().address().toString()))) {
             other.register(Instance.of("orders", "a", "127.0.0.1", 80));
@@ -68,16 +68,16 @@ class PrometheusApiTest {
         }
         bridge.await(() -> bridge.node.catalog().all("orders").isEmpty());
         Instant later = Instant.now().plus(Duration.ofMinutes(16));
-        assertThat(MonitoredInstance.list(bridge.node, later))
+        assertThat(bridge.node.diagnostics().monitoredInstances(later))
                 .extracting(MonitoredInstance::status)
                 .containsExactly("DEAD");
 
         bridge.hold(Instance.of("orders", "b", "127.0.0.1", 81));
 
-        assertThat(MonitoredInstance.list(bridge.node, Instant.now()))
+        assertThat(bridge.node.diagnostics().monitoredInstances(Instant.now()))
                 .extracting(MonitoredInstance::status)
                 .containsExactly("UP", "DEAD");
-        assertThat(MonitoredInstance.list(bridge.node, later))
+        assertThat(bridge.node.diagnostics().monitoredInstances(later))
                 .extracting(MonitoredInstance::status)
                 .containsExactly("UP");
     }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -28,7 +28,7 @@ class ConflictsTest {
             EurekaRegistration.unpack(ONE).with(EurekaField.DIRTY, "200");
 
     private final Nodes nodes = new Nodes();
-    private final GossipDiscovery node = nodes.start();
+    private final RunningNode node = nodes.start();
     private final Registry registry =
             new Registry(ClusterNode.of(node), new BridgeCounters(), ServicePatterns.NONE, 0);
 
@@ -49,7 +49,7 @@ class ConflictsTest {
     @Test
     void theNewerRegistrationReturnsAfterASlowBridgeHasAnnouncedAnOlderOne() {
         registry.register(NEW, "");
-        GossipDiscovery slow = nodes.start();
+        RunningNode slow = nodes.start();
         await().until(() -> Nodes.instances(slow, "orders"), List.of(NEW.pack())::equals);
         slow.held().hold(OLD.pack(), Holding.ELSEWHERE);
         await().until(() -> node.held().all().isEmpty());
@@ -61,7 +61,7 @@ class ConflictsTest {
 
     @Test
     void allBridgesTogetherTakeNoMoreThanOneCanHold() {
-        GossipDiscovery other = nodes.start();
+        RunningNode other = nodes.start();
         for (int i = 0; i < 2048; i++) {
             other.held().hold(NEW.pack().withId("other-" + i).withPort(1 + i), Holding.ELSEWHERE);
         }

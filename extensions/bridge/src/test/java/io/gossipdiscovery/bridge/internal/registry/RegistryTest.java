@@ -9,13 +9,12 @@ import static io.gossipdiscovery.model.InstanceStatus.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
 import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 
@@ -38,7 +37,7 @@ class RegistryTest {
 
     /** The registry of one bridge. */
     private final class Side {
-        final GossipDiscovery node = nodes.start();
+        final RunningNode node = nodes.start();
         final Registry registry =
                 new Registry(ClusterNode.of(node), new BridgeCounters(), ServicePatterns.NONE, 0);
         long nanos;
@@ -364,7 +363,7 @@ class RegistryTest {
         a.registry.register(both, "");
         assertThat(a.held()).isEmpty();
 
-        await().until(() -> !NodeAccess.inspect(a.node).endedInstances().isEmpty());
+        await().until(() -> !a.node.diagnostics().endedInstances().isEmpty());
         a.registry.cancel(KEY);
         a.registry.register(both, "");
         assertThat(a.held()).as("at a bridge that has no lease for it").isEmpty();
@@ -385,7 +384,7 @@ class RegistryTest {
         awaitIds(b.node, "orders", "own");
         a.registry.register(both, "");
         a.node.deregister(own);
-        await().until(() -> !NodeAccess.inspect(b.node).endedInstances().isEmpty());
+        await().until(() -> !b.node.diagnostics().endedInstances().isEmpty());
         a.pass(31);
         a.registry.renew(KEY, 100, "");
         b.awaitListed(both);

@@ -8,7 +8,6 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.node.MemoryNetwork;
-import io.gossipdiscovery.internal.node.SeedLists;
 import io.gossipdiscovery.model.Instance;
 
 import org.junit.jupiter.api.Test;
@@ -44,6 +43,6 @@ class ClusterJoinCheckTest {
                                 List.of(seeds).stream()
                                         .map(it -> "10.0.0." + it + ":7946")
                                         .toList());
-        return network.start(config, SeedLists.of(config.seeds(), List.of()));
+        return network.start(config);
     }
 }

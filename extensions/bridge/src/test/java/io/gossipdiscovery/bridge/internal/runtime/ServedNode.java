@@ -1,6 +1,5 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.http.AccessCheck;
@@ -8,7 +7,7 @@ import io.gossipdiscovery.bridge.internal.http.ConnectionQuotas;
 import io.gossipdiscovery.bridge.internal.http.HttpConnection;
 import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
@@ -33,8 +32,8 @@ public final class ServedNode implements AutoCloseable {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    public final GossipDiscovery node =
-            NodeAccess.start(
+    public final RunningNode node =
+            RunningNode.start(
                     NodeConfig.local().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0));
     public final AtomicBoolean isReady = new AtomicBoolean(true);
 

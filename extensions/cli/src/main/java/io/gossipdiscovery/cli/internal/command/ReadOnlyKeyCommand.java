@@ -1,7 +1,7 @@
 package io.gossipdiscovery.cli.internal.command;
 
 import io.gossipdiscovery.cli.internal.ClusterClient;
-import io.gossipdiscovery.internal.node.ClusterKeys;
+import io.gossipdiscovery.internal.transport.encryption.KeySource;
 
 import picocli.CommandLine.Command;
 
@@ -16,7 +16,7 @@ import java.util.List;
 final class ReadOnlyKeyCommand extends ClusterCommand {
     @Override
     Answer ask(ClusterClient cluster) {
-        List<String> keys = ClusterKeys.readOnlyKeys(cluster.config());
+        List<String> keys = new KeySource(cluster.config()).readOnlyTexts();
         if (keys.isEmpty()) {
             throw gossip.wrongUsage(
                     "Set the key of the cluster in " + Gossip.KEY_VARIABLE + " or --key-file.");

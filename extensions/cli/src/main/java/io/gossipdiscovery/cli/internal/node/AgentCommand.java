@@ -1,6 +1,5 @@
 package io.gossipdiscovery.cli.internal.node;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.RunningBridge;
@@ -11,6 +10,7 @@ import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.cli.internal.FatalErrors;
 import io.gossipdiscovery.cli.internal.Log;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Subscription;
 
@@ -171,7 +171,7 @@ public final class AgentCommand implements Callable<Integer> {
             }
             BridgeConfig config = bridgeConfig();
             Optional<SiteSettings> sites = ofLinks(siteOptions::config);
-            GossipDiscovery node = nodeOptions.start(shared);
+            RunningNode node = nodeOptions.start(shared);
             try {
                 warnIfOnlyGossipIsLocal(node, config, sites);
                 serve(node, config, sites);
@@ -187,7 +187,7 @@ public final class AgentCommand implements Callable<Integer> {
     }
 
     private static void warnIfOnlyGossipIsLocal(
-            GossipDiscovery node, BridgeConfig config, Optional<SiteSettings> sites) {
+            RunningNode node, BridgeConfig config, Optional<SiteSettings> sites) {
         Stream.concat(
                         config.ports().values().stream(),
                         sites.flatMap(SiteSettings::listen).stream())
@@ -239,7 +239,7 @@ public final class AgentCommand implements Callable<Integer> {
                 : value.toString();
     }
 
-    private void serve(GossipDiscovery node, BridgeConfig config, Optional<SiteSettings> sites)
+    private void serve(RunningNode node, BridgeConfig config, Optional<SiteSettings> sites)
             throws InterruptedException {
         List<FixedAddressService> fixed =
                 serviceOptions.services().stream()
@@ -281,7 +281,7 @@ public final class AgentCommand implements Callable<Integer> {
      * further signal ends the wait for the last calls.
      */
     private void drainAndWithdraw(
-            GossipDiscovery node, List<FixedAddressService> fixed, Semaphore signals)
+            RunningNode node, List<FixedAddressService> fixed, Semaphore signals)
             throws InterruptedException {
         boolean isDraining = false;
         for (FixedAddressService service : fixed) {
@@ -300,7 +300,7 @@ public final class AgentCommand implements Callable<Integer> {
         }
     }
 
-    private static void tellAll(GossipDiscovery node) {
+    private static void tellAll(RunningNode node) {
         node.awaitVisible(1, TELL_ALL).exceptionally(failure -> null).join();
     }
 
@@ -309,7 +309,7 @@ public final class AgentCommand implements Callable<Integer> {
      * results, so that the bridge does not initially report these services as unknown.
      */
     private static void startProbes(
-            GossipDiscovery node,
+            RunningNode node,
             List<FixedAddressService> fixed,
             ServicePatterns notProbed,
             ScheduledExecutorService probes)

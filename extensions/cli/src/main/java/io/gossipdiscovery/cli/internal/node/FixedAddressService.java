@@ -1,10 +1,9 @@
 package io.gossipdiscovery.cli.internal.node;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.common.BackgroundLog;
-import io.gossipdiscovery.internal.node.Instances;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.swim.membership.InstanceHostValidator;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Holding;
@@ -40,7 +39,7 @@ final class FixedAddressService {
     private static final Pattern OPTION =
             Pattern.compile("([^=]+)=(?:(?:\\[(.+)]|([^:]+)):)?(\\d{1,5})");
 
-    private final GossipDiscovery node;
+    private final RunningNode node;
     private volatile Instance instance;
     private final Holding holding;
     private final @Nullable HttpHealthCheck health;
@@ -56,7 +55,7 @@ final class FixedAddressService {
      *
      * @throws IllegalArgumentException if an option is wrong
      */
-    FixedAddressService(GossipDiscovery node, ServiceOptions.Service options) {
+    FixedAddressService(RunningNode node, ServiceOptions.Service options) {
         String option = options.address;
         Matcher parts = OPTION.matcher(option.toLowerCase(Locale.ROOT));
         if (!parts.matches() || Integer.parseInt(parts.group(4)) == 0) {
@@ -66,7 +65,7 @@ final class FixedAddressService {
                             + "'. Write db=5432 for this machine, or db=HOST:5432.");
         }
         String given = parts.group(2) != null ? parts.group(2) : parts.group(3);
-        if (given != null && !Instances.isAllowedHost(given, node.self().address())) {
+        if (given != null && !InstanceHostValidator.at(node.self().address()).allows(given)) {
             throw new IllegalArgumentException(
                     "--service is '"
                             + option
@@ -88,7 +87,7 @@ final class FixedAddressService {
         Map<String, String> metadata =
                 new HashMap<>(
                         holding == Holding.BESIDE
-                                ? NodeAccess.inspect(node).config().labels()
+                                ? node.diagnostics().config().labels()
                                 : Map.of());
         metadata.putAll(options.metadata());
         Instance bare = Instance.of(parts.group(1), id, host, port);

@@ -1,14 +1,13 @@
 package io.gossipdiscovery.cli.internal.node;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.DefaultPort;
 import io.gossipdiscovery.config.StartFailedException;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
-import io.gossipdiscovery.internal.node.NodeAccess;
-import io.gossipdiscovery.internal.node.SeedLists;
-import io.gossipdiscovery.internal.node.ThisMachine;
+import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
+import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeMetadata;
 
@@ -70,7 +69,7 @@ final class NodeOptions {
      *
      * @throws IllegalArgumentException if an option is wrong. The message names it
      */
-    GossipDiscovery start(SharedOptions shared) {
+    RunningNode start(SharedOptions shared) {
         // Set a fixed machine id. Netty uses it only for channel ids, and would log a warning if it
         // finds no network interface.
         System.setProperty("io.netty.machineId", "02:00:00:00:00:01");
@@ -81,21 +80,21 @@ final class NodeOptions {
         }
     }
 
-    private GossipDiscovery start(NodeConfig config) {
+    private RunningNode start(NodeConfig config) {
         try {
-            return NodeAccess.start(config);
+            return RunningNode.start(config);
         } catch (StartFailedException e) {
             if (e.reason() != StartFailedException.Reason.PORT_TAKEN
                     || bindPort != null
                     || advertisePort != 0) {
                 throw e;
             }
-            return NodeAccess.start(config.bind(it -> it.withPorts(0, 0)));
+            return RunningNode.start(config.bind(it -> it.withPorts(0, 0)));
         }
     }
 
     /** Announces to the cluster that the node is leaving, and then closes the node. */
-    static void leave(GossipDiscovery node) {
+    static void leave(RunningNode node) {
         try (node) {
             node.leave(GRACE)
                     .exceptionally(failure -> null) // Peers will notice the closed port anyway.
@@ -152,9 +151,8 @@ final class NodeOptions {
     private static void checkSeedsAreHere(List<String> texts) {
         String problem = "This node listens on loopback, where other machines cannot reach it.";
         String fix = "add --bind 0.0.0.0 and the key of the cluster.";
-        boolean isLiteral = SeedLists.isLiteral(texts);
-        if (isLiteral
-                && SeedLists.of(texts, List.of()).resolve().stream().noneMatch(ThisMachine::has)) {
+        boolean isLiteral = Seeds.parse(texts).isLiteral();
+        if (isLiteral && Seeds.parse(texts).resolve().stream().noneMatch(OwnAddresses::has)) {
             throw new IllegalArgumentException(
                     problem + " All seeds are on other machines, so " + fix);
         }

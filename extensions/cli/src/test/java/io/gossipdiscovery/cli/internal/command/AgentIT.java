@@ -4,10 +4,10 @@ import static io.gossipdiscovery.cli.internal.command.TestCluster.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
@@ -38,7 +38,7 @@ class AgentIT {
     private static final String KEY = "A".repeat(43) + "=";
 
     private final TestCluster cluster = new TestCluster(KEY);
-    private final GossipDiscovery caller = cluster.start("shop", "");
+    private final RunningNode caller = cluster.start("shop", "");
     private final int port = freePort();
 
     @TempDir private Path folder;
@@ -129,7 +129,7 @@ class AgentIT {
                         "db");
 
         try (TestCluster other = new TestCluster(KEY)) {
-            GossipDiscovery us = other.start("cart", "");
+            RunningNode us = other.start("cart", "");
             LinkNode links =
                     LinkNode.start(us, SiteSettings.parse(Map.of("name", "us"), List.of(link)));
             try (links) {

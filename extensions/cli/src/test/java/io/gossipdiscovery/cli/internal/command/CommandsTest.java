@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.cli.internal.DefaultPort;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -68,7 +67,7 @@ class CommandsTest {
     @Test
     void anInstanceThatGetsNoCallsHasItsReason() {
         try (TestCluster other = new TestCluster(KEY)) {
-            GossipDiscovery node = other.start("orders", "");
+            RunningNode node = other.start("orders", "");
             Instance up = node.registered().get(0);
             node.register(up.withId("old").withStatus(InstanceStatus.DRAINING));
             TestCluster.await(() -> node.members().get(0).instances().size() == 2);
@@ -159,20 +158,16 @@ class CommandsTest {
     @Test
     void aDeathIsExplained() {
         try (TestCluster other = new TestCluster("")) {
-            GossipDiscovery first = other.start("cart", "");
+            RunningNode first = other.start("cart", "");
             other.start("cart", "");
-            GossipDiscovery killed = other.start("stock", "");
+            RunningNode killed = other.start("stock", "");
             Address address = killed.self().address();
             assertThat(other.run("explain", "stock-3").code()).isZero();
 
             killed.close();
             TestCluster.await(
                     () ->
-                            NodeAccess.inspect(first)
-                                            .explain(address)
-                                            .member()
-                                            .orElseThrow()
-                                            .status()
+                            first.diagnostics().explain(address).member().orElseThrow().status()
                                     == MemberStatus.DEAD);
             Result explanation = other.run("explain", address.toString());
             assertThat(explanation.code()).isEqualTo(1);

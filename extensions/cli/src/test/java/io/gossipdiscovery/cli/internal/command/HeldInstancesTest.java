@@ -2,9 +2,8 @@ package io.gossipdiscovery.cli.internal.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 
@@ -16,7 +15,7 @@ class HeldInstancesTest {
     @Test
     void theCommandsNameTheHolderAndRememberTheEnd() {
         try (TestCluster cluster = new TestCluster("")) {
-            GossipDiscovery holder = cluster.start("gateway", "");
+            RunningNode holder = cluster.start("gateway", "");
             holder.held().hold(DB, Holding.ELSEWHERE);
             TestCluster.await(() -> !holder.catalog().all("db").isEmpty());
 
@@ -28,7 +27,7 @@ class HeldInstancesTest {
             assertThat(explained.out()).contains("holder", cluster.address(0).toString());
 
             holder.held().withdraw(DB.key());
-            TestCluster.await(() -> !NodeAccess.inspect(holder).endedInstances().isEmpty());
+            TestCluster.await(() -> !holder.diagnostics().endedInstances().isEmpty());
 
             Result services = cluster.run("services");
             assertThat(services.code()).isEqualTo(1);

@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
 import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
 import io.gossipdiscovery.internal.catalog.MemberCatalog;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -41,8 +40,8 @@ class OutageTest {
     @BeforeAll
     static void start() {
         cluster.start("gateway", "");
-        GossipDiscovery visits = cluster.start("visits", "");
-        GossipDiscovery vets = cluster.start("vets", "");
+        RunningNode visits = cluster.start("visits", "");
+        RunningNode vets = cluster.start("vets", "");
         reused = vets.self().address();
         left = visits.self().address();
         cluster.kill(vets);
@@ -150,12 +149,12 @@ class OutageTest {
     @Test
     void aServiceThatRunsButGetsNoCallsIsExplained() {
         try (TestCluster other = new TestCluster("")) {
-            GossipDiscovery caller = other.start("cart", "");
-            GossipDiscovery stock = other.start("stock", "");
+            RunningNode caller = other.start("cart", "");
+            RunningNode stock = other.start("stock", "");
             Instance instance = stock.registered().get(0);
             TestCluster.await(
                     () -> {
-                        NodeAccess.inspect(caller).reportUnreachable(stock.self(), instance);
+                        caller.diagnostics().reportUnreachable(stock.self(), instance);
                         return !stock.diagnostics().unreachableInstances().isEmpty();
                     });
             Result unreachable = other.run("explain", "stock");

@@ -2,10 +2,10 @@ package io.gossipdiscovery.cli.internal.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.command.DiffCommand.Difference;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
@@ -23,8 +23,8 @@ import java.util.SortedMap;
 class SitesCommandTest {
     private final TestCluster cluster =
             new TestCluster("kW6m0PNm3WbmYc1nYg9hLr0lQyJm7S2cXo5vT8aUeZk=");
-    private GossipDiscovery orders;
-    private GossipDiscovery link;
+    private RunningNode orders;
+    private RunningNode link;
 
     @BeforeEach
     void link() {

@@ -1,11 +1,9 @@
 package io.gossipdiscovery.cli.internal.command;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.Transport;
-import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -31,7 +29,7 @@ import java.util.function.Predicate;
 public final class TestCluster implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(40);
 
-    private final List<GossipDiscovery> nodes = new ArrayList<>();
+    private final List<RunningNode> nodes = new ArrayList<>();
     private final String key;
     private int started;
 
@@ -71,23 +69,23 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /** Starts a node with one instance, and waits until all nodes know each other. */
-    GossipDiscovery start(String service, String version) {
+    RunningNode start(String service, String version) {
         return start(service, version, Network.SOCKETS, 0);
     }
 
     /** Starts a node on the port that an earlier node has used. */
-    GossipDiscovery startAt(int port, String service) {
+    RunningNode startAt(int port, String service) {
         return start(service, "", Network.SOCKETS, port);
     }
 
     /** Ends a node as a crash does, and waits until all others have declared it dead. */
-    void kill(GossipDiscovery node) {
+    void kill(RunningNode node) {
         node.close();
         awaitEnd(node, MemberStatus.DEAD);
     }
 
     /** Stops a node as an application does, and waits until all others know that it has left. */
-    void stop(GossipDiscovery node) {
+    void stop(RunningNode node) {
         node.deregister(node.registered().get(0));
         await(() -> nodes.stream().allMatch(it -> instances(it) == nodes.size() - 1));
         node.leave(LIMIT).join();
@@ -95,14 +93,14 @@ public final class TestCluster implements AutoCloseable {
         awaitEnd(node, MemberStatus.LEFT);
     }
 
-    private void awaitEnd(GossipDiscovery node, MemberStatus status) {
+    private void awaitEnd(RunningNode node, MemberStatus status) {
         nodes.remove(node);
         Predicate<Member> hasEnded = it -> it.id().equals(node.self()) && it.status() == status;
         await(() -> nodes.stream().allMatch(it -> it.members().stream().anyMatch(hasEnded)));
     }
 
     /** Starts a node that sends nothing to another one by UDP. */
-    GossipDiscovery startWithoutUdpTo(Address blocked, String service) {
+    RunningNode startWithoutUdpTo(Address blocked, String service) {
         return startDropping(
                 service,
                 (method, arguments) -> method.equals("sendUdp") && arguments[0].equals(blocked));
@@ -111,7 +109,7 @@ public final class TestCluster implements AutoCloseable {
     /**
      * Starts a node whose TCP packets are lost if they need a full segment, as with a wrong MTU.
      */
-    GossipDiscovery startWithoutLargeTcp(String service) {
+    RunningNode startWithoutLargeTcp(String service) {
         return startDropping(
                 service,
                 (method, arguments) ->
@@ -122,7 +120,7 @@ public final class TestCluster implements AutoCloseable {
      * Starts a node whose transport ignores some calls, by the name of the method and its
      * arguments.
      */
-    private GossipDiscovery startDropping(String service, BiPredicate<String, Object[]> isDropped) {
+    private RunningNode startDropping(String service, BiPredicate<String, Object[]> isDropped) {
         return start(
                 service,
                 "",
@@ -140,7 +138,7 @@ public final class TestCluster implements AutoCloseable {
                 0);
     }
 
-    private GossipDiscovery start(String service, String version, Network network, int port) {
+    private RunningNode start(String service, String version, Network network, int port) {
         NodeConfig config = NodeConfig.local().cluster("test").bind("127.0.0.1", port);
         if (!key.isEmpty()) {
             config = config.key(key);
@@ -148,8 +146,7 @@ public final class TestCluster implements AutoCloseable {
         if (!nodes.isEmpty()) {
             config = config.seeds(address(0).toString());
         }
-        Seeds seeds = Seeds.parse(config.seeds());
-        GossipDiscovery node = RunningNode.start(config, seeds, network);
+        RunningNode node = RunningNode.start(config, List.of(), network);
         nodes.add(node);
         started++;
         node.register(
@@ -163,7 +160,7 @@ public final class TestCluster implements AutoCloseable {
         return nodes.get(node).self().address();
     }
 
-    private static long instances(GossipDiscovery node) {
+    private static long instances(RunningNode node) {
         return node.catalog().services().stream()
                 .mapToLong(service -> node.catalog().all(service).size())
                 .sum();
@@ -182,6 +179,6 @@ public final class TestCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.forEach(GossipDiscovery::close);
+        nodes.forEach(RunningNode::close);
     }
 }

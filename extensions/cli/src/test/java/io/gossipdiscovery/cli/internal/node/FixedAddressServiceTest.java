@@ -9,10 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeAccess;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
@@ -38,9 +37,9 @@ class FixedAddressServiceTest {
     /** Makes the server close the connection without an answer. */
     private static final int NO_ANSWER = 0;
 
-    private final GossipDiscovery first = NodeAccess.start(NodeConfig.local());
-    private final GossipDiscovery second =
-            NodeAccess.start(NodeConfig.local().seeds(first.self().address().toString()));
+    private final RunningNode first = RunningNode.start(NodeConfig.local());
+    private final RunningNode second =
+            RunningNode.start(NodeConfig.local().seeds(first.self().address().toString()));
 
     @AfterEach
     void close() {
@@ -49,7 +48,7 @@ class FixedAddressServiceTest {
     }
 
     /** Returns the services of these options. The first word is the value of {@code --service}. */
-    private static List<FixedAddressService> services(GossipDiscovery node, String options) {
+    private static List<FixedAddressService> services(RunningNode node, String options) {
         return CommandLine.populateCommand(
                         new ServiceOptions(), ("--service " + options).split(" "))
                 .services()
@@ -58,7 +57,7 @@ class FixedAddressServiceTest {
                 .toList();
     }
 
-    private static FixedAddressService service(GossipDiscovery node, String options) {
+    private static FixedAddressService service(RunningNode node, String options) {
         return services(node, options).get(0);
     }
 
@@ -66,7 +65,7 @@ class FixedAddressServiceTest {
         await(() -> listed(second).stream().anyMatch(it -> it.instance().status() == status));
     }
 
-    private static List<CatalogEntry> listed(GossipDiscovery node) {
+    private static List<CatalogEntry> listed(RunningNode node) {
         return node.catalog().all("db");
     }
 

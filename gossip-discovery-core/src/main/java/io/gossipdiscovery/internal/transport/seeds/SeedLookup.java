@@ -1,4 +1,4 @@
-package io.gossipdiscovery.internal.report;
+package io.gossipdiscovery.internal.transport.seeds;
 
 import io.gossipdiscovery.model.Address;
 

@@ -1,0 +1,19 @@
+package io.gossipdiscovery.internal.common;
+
+/** The keys in an instance's metadata that one of our modules writes and another one reads. */
+public final class MetadataKeys {
+
+    /** The port of Spring Boot Actuator, or -1 if it is not served over HTTP. */
+    public static final String MANAGEMENT_PORT = "management.port";
+
+    /** The path below which Actuator's endpoints lie. */
+    public static final String MANAGEMENT_PATH = "management.context-path";
+
+    /** Either {@code http} or {@code https}. It may differ from the scheme of the instance. */
+    public static final String MANAGEMENT_SCHEME = "management.scheme";
+
+    /** The fields of a registration at a bridge that only Eureka's clients understand. */
+    public static final String EUREKA = "_eureka";
+
+    private MetadataKeys() {}
+}
