@@ -139,6 +139,11 @@
             </dependency>
             <dependency>
                 <groupId>io.gossipdiscovery</groupId>
+                <artifactId>gossip-discovery-sites</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.gossipdiscovery</groupId>
                 <artifactId>gossip-discovery-test</artifactId>
                 <version>${project.version}</version>
             </dependency>
@@ -355,6 +360,7 @@
                 <module>extensions/migration</module>
                 <module>extensions/spring-boot-admin</module>
                 <module>extensions/bridge</module>
+                <module>extensions/sites</module>
                 <module>extensions/cli</module>
                 <module>testing/simulator</module>
                 <module>testing/fuzzing</module>

@@ -70,6 +70,11 @@
             </dependency>
             <dependency>
                 <groupId>io.gossipdiscovery</groupId>
+                <artifactId>gossip-discovery-sites</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.gossipdiscovery</groupId>
                 <artifactId>gossip-discovery-test</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -13,7 +13,7 @@
     <artifactId>gossip-discovery-bridge</artifactId>
 
     <name>gossip-discovery-bridge</name>
-    <description>Serves Eureka's and Consul's APIs, DNS and Prometheus targets, for programs without the library. Links sites.</description>
+    <description>Serves Eureka's and Consul's APIs, DNS and Prometheus targets, for programs without the library.</description>
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.bridge</automatic.module.name>
@@ -152,6 +152,31 @@
                         </configuration>
                     </execution>
                 </executions>
+            </plugin>
+            <!-- The helpers that the tests of extensions/sites use too. -->
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>build-helper-maven-plugin</artifactId>
+                <version>${build-helper-plugin.version}</version>
+                <executions>
+                    <execution>
+                        <goals>
+                            <goal>add-test-source</goal>
+                        </goals>
+                        <configuration>
+                            <sources>src/fixtures/java</sources>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>com.diffplug.spotless</groupId>
+                <artifactId>spotless-maven-plugin</artifactId>
+                <configuration>
+                    <java>
+                        <includes>src/*/java/**/*.java</includes>
+                    </java>
+                </configuration>
             </plugin>
         </plugins>
     </build>

@@ -23,7 +23,6 @@
         <boot3.excluded/>
 
         <antrun-plugin.version>3.1.0</antrun-plugin.version>
-        <build-helper-plugin.version>3.6.2</build-helper-plugin.version>
     </properties>
 
     <build>

@@ -22,6 +22,7 @@
         <!-- Only the profiles "javadoc" and "release" check and make the Javadoc. -->
         <maven.javadoc.skip>true</maven.javadoc.skip>
 
+        <build-helper-plugin.version>3.6.2</build-helper-plugin.version>
         <checkstyle-plugin.version>3.6.0</checkstyle-plugin.version>
         <!-- The last that runs on JDK 17. -->
         <checkstyle.version>12.3.1</checkstyle.version>

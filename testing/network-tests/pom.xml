@@ -28,6 +28,10 @@
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-bridge</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-sites</artifactId>
+        </dependency>
         <!-- Prints the errors that nodes log. -->
         <dependency>
             <groupId>org.slf4j</groupId>

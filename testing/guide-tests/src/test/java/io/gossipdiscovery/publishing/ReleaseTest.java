@@ -54,6 +54,7 @@ class ReleaseTest {
                     BOOT3_BUS,
                     GRPC,
                     "gossip-discovery-bridge",
+                    "gossip-discovery-sites",
                     "gossip-discovery-migration",
                     "gossip-discovery-spring-boot-admin",
                     "gossip-discovery-test");

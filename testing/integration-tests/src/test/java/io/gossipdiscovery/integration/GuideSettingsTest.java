@@ -55,7 +55,12 @@ class GuideSettingsTest {
         String name = "META-INF/spring-configuration-metadata.json";
         List<URL> files =
                 Collections.list(GuideSettingsTest.class.getClassLoader().getResources(name));
-        files.add(ROOT.resolve("extensions/bridge/src/main/resources/" + name).toUri().toURL());
+        for (String module : List.of("bridge", "sites")) {
+            files.add(
+                    ROOT.resolve("extensions/" + module + "/src/main/resources/" + name)
+                            .toUri()
+                            .toURL());
+        }
         for (URL file : files) {
             try (InputStream json = file.openStream()) {
                 JsonPath.<List<String>>read(json, "$.properties[?(!@.deprecation)].name")

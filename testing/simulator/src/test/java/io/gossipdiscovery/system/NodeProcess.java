@@ -1,7 +1,6 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
-import io.gossipdiscovery.bridge.internal.runtime.Scheduler;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.HeldInstances;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
@@ -19,6 +18,7 @@ import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.sim.SimNode;
+import io.gossipdiscovery.sites.internal.link.Scheduler;
 
 import java.time.Duration;
 import java.time.Instant;

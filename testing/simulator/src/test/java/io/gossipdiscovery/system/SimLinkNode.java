@@ -1,19 +1,19 @@
 package io.gossipdiscovery.system;
 
-import io.gossipdiscovery.bridge.internal.exports.Exporter;
 import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Response;
-import io.gossipdiscovery.bridge.internal.imports.Link;
-import io.gossipdiscovery.bridge.internal.link.LinkContext;
-import io.gossipdiscovery.bridge.internal.link.LinkCounters;
-import io.gossipdiscovery.bridge.internal.link.LinkKeys;
-import io.gossipdiscovery.bridge.internal.link.LinkNetwork;
-import io.gossipdiscovery.bridge.internal.link.PollFailure;
-import io.gossipdiscovery.bridge.internal.link.SiteSettings;
-import io.gossipdiscovery.bridge.internal.link.SiteWeight;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.sites.internal.exports.Exporter;
+import io.gossipdiscovery.sites.internal.imports.Link;
+import io.gossipdiscovery.sites.internal.link.LinkContext;
+import io.gossipdiscovery.sites.internal.link.LinkCounters;
+import io.gossipdiscovery.sites.internal.link.LinkKeys;
+import io.gossipdiscovery.sites.internal.link.LinkNetwork;
+import io.gossipdiscovery.sites.internal.link.PollFailure;
+import io.gossipdiscovery.sites.internal.link.SiteSettings;
+import io.gossipdiscovery.sites.internal.link.SiteWeight;
 import io.netty.util.NetUtil;
 
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.system;
 
-import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
+import io.gossipdiscovery.sites.internal.link.SiteSettings;
 
 import java.time.Duration;
 import java.util.ArrayList;

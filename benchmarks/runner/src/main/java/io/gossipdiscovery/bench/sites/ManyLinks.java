@@ -2,8 +2,6 @@ package io.gossipdiscovery.bench.sites;
 
 import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Durations;
-import io.gossipdiscovery.bridge.internal.LinkNode;
-import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
@@ -12,6 +10,8 @@ import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.network.RealCluster;
 import io.gossipdiscovery.network.sites.Sites;
+import io.gossipdiscovery.sites.internal.LinkNode;
+import io.gossipdiscovery.sites.internal.link.SiteSettings;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

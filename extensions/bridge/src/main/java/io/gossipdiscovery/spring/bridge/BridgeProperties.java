@@ -12,7 +12,7 @@ import java.util.List;
 /**
  * Reads the current values of the {@code gossip.discovery.bridge} properties from the environment.
  */
-final class BridgeProperties {
+public final class BridgeProperties {
     static final String PREFIX = "gossip.discovery.bridge.";
 
     private static final List<String> LISTS = List.of("open", "copy-from", "no-probe");
@@ -33,14 +33,14 @@ final class BridgeProperties {
     }
 
     /** Returns the value of a property, or an empty string. A file's location becomes a path. */
-    static String text(Binder binder, String name) {
+    public static String text(Binder binder, String name) {
         String value = binder.bind(name, String.class).orElseGet(() -> "");
         boolean isFile = name.endsWith("-file") || name.contains(".tls-");
         return isFile ? FileSetting.toPath(name, value) : value;
     }
 
     /** Returns the items of a list property, separated by commas. */
-    static String list(Binder binder, String name) {
+    public static String list(Binder binder, String name) {
         return String.join(
                 ",", binder.bind(name, Bindable.listOf(String.class)).orElseGet(List::of));
     }

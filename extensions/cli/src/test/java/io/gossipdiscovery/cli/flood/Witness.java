@@ -5,11 +5,11 @@ import static io.gossipdiscovery.cli.flood.AgentProcess.GOOD_TOKEN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.bridge.internal.LinkNode;
-import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.cli.flood.AgentProcess.Port;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.sites.internal.LinkNode;
+import io.gossipdiscovery.sites.internal.link.SiteSettings;
 
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;

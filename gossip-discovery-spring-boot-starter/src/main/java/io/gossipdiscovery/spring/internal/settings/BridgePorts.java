@@ -8,7 +8,6 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.util.ClassUtils;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,18 +22,28 @@ public final class BridgePorts {
 
     private BridgePorts() {}
 
-    /** Throws if a bridge port or a site link is configured, but the bridge module is missing. */
+    /** Throws if a bridge port or a link to a site is configured, but its module is missing. */
     public static void requireExtension(Environment environment) {
-        List<String> set = new ArrayList<>(LinkSettings.present(environment));
-        APIS.stream()
-                .filter(api -> !port(environment, api).isEmpty())
-                .forEach(api -> set.add(PREFIX + api));
-        if (!set.isEmpty()
-                && !ClassUtils.isPresent("io.gossipdiscovery.bridge.internal.Bridge", null)) {
+        require(
+                "sites",
+                "io.gossipdiscovery.sites.internal.LinkNode",
+                LinkSettings.present(environment));
+        require(
+                "bridge",
+                "io.gossipdiscovery.bridge.internal.Bridge",
+                APIS.stream()
+                        .filter(api -> !port(environment, api).isEmpty())
+                        .map(api -> PREFIX + api)
+                        .toList());
+    }
+
+    private static void require(String module, String className, List<String> settings) {
+        if (!settings.isEmpty() && !ClassUtils.isPresent(className, null)) {
             throw new InvalidGossipPropertyException(
-                    set.get(0),
-                    "is set, but the application lacks the bridge",
-                    "Add the dependency io.gossipdiscovery:gossip-discovery-bridge, or remove the setting.");
+                    settings.get(0),
+                    "is set, but the application lacks the %s module".formatted(module),
+                    "Add the dependency io.gossipdiscovery:gossip-discovery-%s, or remove the setting."
+                            .formatted(module));
         }
     }
 

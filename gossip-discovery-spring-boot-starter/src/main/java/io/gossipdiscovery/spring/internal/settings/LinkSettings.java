@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Checks the settings for links to other sites without depending on the bridge module, which
+ * Checks the settings for links to other sites without depending on the sites module, which
  * implements them.
  */
 final class LinkSettings {

@@ -38,9 +38,8 @@ class SettingsPageTest {
     private static final Path DOCS = Path.of("../docs");
     private static final Path PAGE = DOCS.resolve("reference/settings.md");
     private static final Path README = Path.of("../README.md");
-    private static final Path BRIDGE =
-            DOCS.resolveSibling(
-                    "extensions/bridge/src/main/resources/META-INF/spring-configuration-metadata.json");
+    private static final String METADATA =
+            "../extensions/%s/src/main/resources/META-INF/spring-configuration-metadata.json";
     private static final String TABLE = "| property | default | meaning |\n|---|---|---|\n";
     private static final Pattern NAME =
             Pattern.compile("gossip\\.discovery(\\.[a-z][a-z-]*)+(?![a-z*])");
@@ -180,7 +179,9 @@ class SettingsPageTest {
                 GossipDiscoveryProperties.class.getResourceAsStream(
                         "/META-INF/spring-configuration-metadata.json")) {
             String json = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            for (String file : List.of(json, Files.readString(BRIDGE))) {
+            String bridge = Files.readString(Path.of(METADATA.formatted("bridge")));
+            String sites = Files.readString(Path.of(METADATA.formatted("sites")));
+            for (String file : List.of(json, bridge, sites)) {
                 Object all = JsonParserFactory.getJsonParser().parseMap(file).get("properties");
                 for (Object entry : (List<?>) all) {
                     Map<?, ?> property = (Map<?, ?>) entry;

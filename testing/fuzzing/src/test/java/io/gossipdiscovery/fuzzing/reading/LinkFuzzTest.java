@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
-import io.gossipdiscovery.bridge.internal.link.InstanceGroup;
-import io.gossipdiscovery.bridge.internal.link.InstanceGroups;
-import io.gossipdiscovery.bridge.internal.link.PollRequest;
-import io.gossipdiscovery.bridge.internal.link.PollResponse;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.sites.internal.link.InstanceGroup;
+import io.gossipdiscovery.sites.internal.link.InstanceGroups;
+import io.gossipdiscovery.sites.internal.link.PollRequest;
+import io.gossipdiscovery.sites.internal.link.PollResponse;
 
 import org.junit.jupiter.params.provider.MethodSource;
 

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
 
-import io.gossipdiscovery.bridge.internal.LinkNode;
-import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.sites.internal.LinkNode;
+import io.gossipdiscovery.sites.internal.link.SiteSettings;
 
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,18 +1,18 @@
 package io.gossipdiscovery.cli.internal.node;
 
 import io.gossipdiscovery.bridge.internal.Bridge;
-import io.gossipdiscovery.bridge.internal.LinkNode;
 import io.gossipdiscovery.bridge.internal.RunningBridge;
 import io.gossipdiscovery.bridge.internal.TextSettings;
 import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
-import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.cli.internal.FatalErrors;
 import io.gossipdiscovery.cli.internal.Log;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.sites.internal.LinkNode;
+import io.gossipdiscovery.sites.internal.link.SiteSettings;
 
 import org.slf4j.LoggerFactory;
 

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.cli.internal.node;
 
 import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
-import io.gossipdiscovery.bridge.internal.link.SiteSettings;
+import io.gossipdiscovery.sites.internal.link.SiteSettings;
 
 import picocli.CommandLine.Option;
 

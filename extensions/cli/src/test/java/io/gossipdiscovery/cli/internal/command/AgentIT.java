@@ -4,13 +4,13 @@ import static io.gossipdiscovery.cli.internal.command.TestCluster.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.bridge.internal.LinkNode;
-import io.gossipdiscovery.bridge.internal.link.SiteSettings;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.sites.internal.LinkNode;
+import io.gossipdiscovery.sites.internal.link.SiteSettings;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

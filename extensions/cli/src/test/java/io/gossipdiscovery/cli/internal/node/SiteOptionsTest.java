@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
-import io.gossipdiscovery.bridge.internal.link.SiteSettings;
-import io.gossipdiscovery.bridge.internal.link.SiteSettings.LinkSettings;
+import io.gossipdiscovery.sites.internal.link.SiteSettings;
+import io.gossipdiscovery.sites.internal.link.SiteSettings.LinkSettings;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

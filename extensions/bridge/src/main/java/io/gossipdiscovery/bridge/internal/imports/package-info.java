@@ -1,5 +1,0 @@
-/** Polls other sites, validates their instances, and announces them to the local cluster. */
-@NullMarked
-package io.gossipdiscovery.bridge.internal.imports;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,118 @@
+package io.gossipdiscovery.sites.internal.imports;
+
+import io.gossipdiscovery.bridge.internal.registry.InstanceQuota;
+import io.gossipdiscovery.model.Instance;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Chooses which instances to import from each remote site, so that every site stays within its
+ * share of the node's {@link InstanceQuota}. Not thread-safe.
+ */
+final class ImportQuota {
+
+    private final Map<String, Double> used = new HashMap<>();
+
+    /**
+     * The instances of one site that fit into the quota.
+     *
+     * @param leftOut the services of which some or all instances are missing
+     */
+    record Share(Map<Instance.Key, Instance> imports, List<String> leftOut) {}
+
+    private static double sizeOf(Collection<Instance> instances) {
+        return instances.stream().mapToDouble(InstanceQuota::sizeOf).sum();
+    }
+
+    /**
+     * Chooses which instances of a site to import, and reserves quota for them.
+     *
+     * <p>If the site has more instances than a link may ever import, its largest services are
+     * omitted. The others may still not fit, because other sites and Eureka clients share this
+     * node's capacity. Each service therefore first gets room for as many instances as it had
+     * before. Any remaining room is used for additional instances.
+     *
+     * @param services the instances by service name, the most important service first
+     * @param before the keys of the instances that were chosen last time
+     * @param held all instances that this node announces for other processes, including Eureka
+     *     clients
+     */
+    Share divide(
+            String site,
+            Map<String, List<Instance>> services,
+            Set<Instance.Key> before,
+            List<Instance> held) {
+        double own = Objects.requireNonNullElse(used.remove(site), 0.0);
+        double others =
+                sizeOf(held.stream().filter(it -> it.site().isEmpty()).toList())
+                        + used.values().stream().mapToDouble(it -> it).sum();
+        double room = Math.max(own, InstanceQuota.shareBeside(others));
+        Map<String, List<Instance>> waiting = fitAlone(services, InstanceQuota.shareBeside(0));
+        Map<Instance.Key, Instance> imports = new LinkedHashMap<>();
+        Map<String, Long> places =
+                before.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Instance.Key::service, Collectors.counting()));
+        for (Map.Entry<String, List<Instance>> it : waiting.entrySet()) {
+            List<Instance> all = it.getValue();
+            all.sort(Comparator.comparing(instance -> !before.contains(instance.key())));
+            int count = (int) Math.min(all.size(), places.getOrDefault(it.getKey(), 0L));
+            room = take(all.subList(0, count), room, imports);
+        }
+        for (List<Instance> rest : waiting.values()) {
+            room = take(rest, room, imports);
+        }
+        used.put(site, sizeOf(imports.values()));
+        List<String> leftOut = new ArrayList<>(services.keySet());
+        leftOut.removeIf(name -> waiting.containsKey(name) && waiting.get(name).isEmpty());
+        return new Share(imports, leftOut);
+    }
+
+    /**
+     * Returns the services that would fit into the quota if no other site or client used any of it.
+     * The largest services are omitted first.
+     */
+    private static Map<String, List<Instance>> fitAlone(
+            Map<String, List<Instance>> services, double room) {
+        Map<String, List<Instance>> fitting = new LinkedHashMap<>();
+        services.forEach((name, instances) -> fitting.put(name, new ArrayList<>(instances)));
+        List<Map.Entry<String, Double>> bySize =
+                services.entrySet().stream()
+                        .map(it -> Map.entry(it.getKey(), sizeOf(it.getValue())))
+                        .sorted(Map.Entry.comparingByValue())
+                        .toList();
+        double total = 0;
+        for (Map.Entry<String, Double> service : bySize) {
+            total += service.getValue();
+            if (total > room) {
+                fitting.remove(service.getKey());
+            }
+        }
+        return fitting;
+    }
+
+    /**
+     * Adds the instances to the imports if all of them fit, and otherwise none. Returns the
+     * remaining quota.
+     */
+    private static double take(
+            List<Instance> all, double room, Map<Instance.Key, Instance> imports) {
+        double size = sizeOf(all);
+        if (size > room) {
+            return room;
+        }
+        all.forEach(it -> imports.put(it.key(), it));
+        all.clear();
+        return room - size;
+    }
+}

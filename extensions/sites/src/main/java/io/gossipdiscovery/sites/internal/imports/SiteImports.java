@@ -1,0 +1,272 @@
+package io.gossipdiscovery.sites.internal.imports;
+
+import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.PortStatus;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.ServiceName;
+import io.gossipdiscovery.sites.internal.link.InstanceGroups;
+import io.gossipdiscovery.sites.internal.link.LinkContext;
+import io.gossipdiscovery.sites.internal.link.LinkCounters.Count;
+import io.gossipdiscovery.sites.internal.link.PollResponse;
+import io.gossipdiscovery.sites.internal.link.SiteSettings.LinkSettings;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Announces the instances received from one remote site to the local cluster, and keeps them up to
+ * date. Used on the event loop.
+ */
+final class SiteImports {
+    private final LinkContext context;
+    private final ClusterNode node;
+    private final String site;
+    private final List<String> wanted;
+    private final List<String> failover;
+    private final ImportValidator validator;
+    private final ImportQuota quota;
+    private final LocalAddresses localAddresses;
+    private final ImportRepair repair;
+    private final ImportReachabilityCheck reachability;
+
+    /**
+     * The remote site's instances that this node should announce, by key. The catalog may differ
+     * from this map, because another node with a link to that site may have announced different
+     * versions of the same instances.
+     */
+    private Map<Instance.Key, Instance> imports = new LinkedHashMap<>();
+
+    private List<String> problems = List.of();
+    private List<String> withoutRoom = List.of();
+    private List<String> withoutInstance = List.of();
+
+    // The next four fields remember the inputs of the last update, so that the work can be skipped
+    // if none of them has changed.
+    private @Nullable InstanceGroups groups;
+    private Set<String> addresses = Set.of();
+    private @Nullable Catalog catalog;
+    private List<Member> members = List.of();
+
+    SiteImports(
+            LinkContext context,
+            LinkSettings link,
+            ImportQuota quota,
+            LocalAddresses localAddresses) {
+        this.context = context;
+        this.quota = quota;
+        this.localAddresses = localAddresses;
+        node = context.node();
+        site = link.site();
+        wanted = link.wanted();
+        failover = link.failover();
+        reachability =
+                new ImportReachabilityCheck(context.network(), context.scheduler().nanoTime());
+        validator = new ImportValidator(link, node.self().address());
+        repair = new ImportRepair(site);
+    }
+
+    /**
+     * Applies a poll response, and returns how many previously imported instances it has changed or
+     * removed.
+     *
+     * @param isFirst whether the link has just connected or reconnected, in which case unchanged
+     *     instances are announced too
+     */
+    int apply(PollResponse answer, InstanceGroups next, boolean isFirst, long nowNanos) {
+        Set<String> local = localAddresses.all();
+        boolean isChanged = isFirst || next != groups || local != addresses;
+        int changes = 0;
+        if (isChanged || !withoutRoom.isEmpty()) {
+            changes = update(validator.check(next, local), isFirst);
+            groups = next;
+            addresses = local;
+            reachability.update(imports.values(), nowNanos);
+        }
+        if (isChanged
+                || repair.hasDoubts()
+                || catalog != node.catalog()
+                || members != node.members()) {
+            repair(answer.isNew(), nowNanos);
+        }
+        return changes;
+    }
+
+    private int update(ImportValidator.Result checked, boolean isFirst) {
+        Map<Instance.Key, Instance> before = imports;
+        ImportQuota.Share share =
+                quota.divide(site, checked.services(), before.keySet(), node.held().all());
+        imports = share.imports();
+        problems = checked.problems();
+        withoutInstance =
+                failover.stream()
+                        .filter(it -> checked.services().getOrDefault(it, List.of()).isEmpty())
+                        .toList();
+        withoutRoom = new ArrayList<>(share.leftOut());
+        Set<Instance.Key> sent = new HashSet<>();
+        checked.services().values().forEach(all -> all.forEach(it -> sent.add(it.key())));
+        int changes = 0;
+        for (Instance old : before.values()) {
+            changes += old.equals(imports.get(old.key())) ? 0 : 1;
+        }
+        List<Instance.Key> gone =
+                before.keySet().stream().filter(it -> !imports.containsKey(it)).toList();
+        List<Instance> changedImports =
+                imports.values().stream()
+                        .filter(it -> isFirst || !it.equals(before.get(it.key())))
+                        .toList();
+        // Announce new instances before removing old ones, so that a service is never briefly
+        // empty.
+        List<Instance> rest = changedImports.stream().filter(it -> !hold(it)).toList();
+        for (Instance.Key key : gone) {
+            repair.changed(key);
+            if (sent.contains(key)) {
+                // The remote site still has the instance, but it exceeds this node's quota. Stop
+                // announcing it without removing it cluster-wide, because another link node may
+                // have room for it.
+                node.held().release(key);
+            } else {
+                node.held().withdraw(key);
+            }
+        }
+        rest.forEach(this::holdOrLeaveOut);
+        return changes;
+    }
+
+    private void repair(boolean mayLackInstances, long nowNanos) {
+        catalog = node.catalog();
+        members = node.members();
+        var view = new ImportRepair.View(catalog, members, key -> node.held().get(key).isPresent());
+        for (Instance.Key key : repair.due(imports, view, nowNanos)) {
+            Instance instance = imports.get(key);
+            if (instance != null) {
+                holdOrLeaveOut(instance);
+                context.counters().add(Count.IMPORTS_REPAIRED);
+            } else if (!mayLackInstances) {
+                repair.changed(key);
+                node.held().withdraw(key);
+                context.counters().add(Count.IMPORTS_REPAIRED);
+            }
+        }
+    }
+
+    /**
+     * Announces an imported instance to the cluster. Returns false if the node has no capacity for
+     * it.
+     */
+    private boolean hold(Instance instance) {
+        try {
+            node.held().hold(instance, Holding.ELSEWHERE);
+            repair.changed(instance.key());
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Announces an imported instance, or skips it if the node has no room for it. Eureka
+     * registrations count towards the same limit, and may have used it up since the import quota
+     * was calculated. The quota is recalculated with the other site's next response.
+     */
+    private void holdOrLeaveOut(Instance instance) {
+        if (!hold(instance)) {
+            node.held().release(instance.key());
+            imports.remove(instance.key());
+            withoutRoom.add(instance.key().service());
+        }
+    }
+
+    /**
+     * Probes whether the imported instances accept connections. Call it periodically while the link
+     * is connected.
+     */
+    void checkReachability(long nowNanos) {
+        reachability.tick(nowNanos);
+    }
+
+    /**
+     * Stops announcing the imported instances whose ports this node cannot reach. Call this method
+     * while the link is disconnected, when the other site cannot report which instances have
+     * stopped.
+     *
+     * <p>Nodes that join later do not learn of these instances. Existing nodes keep them, and check
+     * their ports themselves.
+     */
+    void releaseUnreachable() {
+        for (Map.Entry<Instance, PortStatus> check : node.catalog().portChecks().entrySet()) {
+            Instance.Key key = check.getKey().key();
+            if (check.getValue() == PortStatus.UNREACHABLE && imports.containsKey(key)) {
+                node.held().release(key);
+            }
+        }
+    }
+
+    /**
+     * Describes the problems with individual imported services, or returns an empty string if there
+     * are none.
+     */
+    String problem(PollResponse answer) {
+        List<String> all = new ArrayList<>();
+        add(all, site + " does not export ", answer.notExported());
+        add(all, site + " has more instances than a link carries: ", answer.tooLarge());
+        add(all, "the link node has no room for ", withoutRoom);
+        add(all, "the link nodes differ in import or failover: ", withOtherSettings());
+        all.addAll(problems);
+        // Report missing instances only if there is no other problem, because that problem is
+        // probably their cause.
+        if (all.isEmpty()) {
+            add(all, site + " has no instance of ", withoutInstance);
+        }
+        add(
+                all,
+                "the link node cannot connect to these services in " + site + ": ",
+                reachability.unreachable());
+        return String.join("; ", all);
+    }
+
+    /**
+     * Returns the services for which this node's import settings have no effect. This happens if
+     * another node imports the same service with different settings, and the catalog uses that
+     * node's instances.
+     */
+    private List<String> withOtherSettings() {
+        return wanted.stream()
+                .filter(
+                        it ->
+                                node.catalog().all(ServiceName.inSite(it, site)).stream()
+                                        .limit(1)
+                                        .anyMatch(this::hasOtherSettings))
+                .toList();
+    }
+
+    private boolean hasOtherSettings(CatalogEntry listed) {
+        Instance own = imports.get(listed.instance().key());
+        return own != null && !listed.isOrphan() && !use(own).equals(use(listed.instance()));
+    }
+
+    private static Optional<List<Boolean>> use(Instance instance) {
+        return instance.remote().map(it -> List.of(it.isListed(), it.isFailover()));
+    }
+
+    /**
+     * Adds a message that consists of {@code words} followed by service names. Only services that
+     * the local settings request are named, because the other site could send arbitrary text as a
+     * name.
+     */
+    private void add(List<String> all, String words, List<String> services) {
+        if (services.stream().anyMatch(wanted::contains)) {
+            all.add(words + String.join(", ", wanted.stream().filter(services::contains).toList()));
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.gossipdiscovery.sites.internal.link;
+
+import io.gossipdiscovery.internal.swim.message.InstanceCodec;
+import io.gossipdiscovery.model.Instance;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A batch of encoded instances that is always sent to another site as a whole. The receiver stores
+ * and hashes the original bytes rather than the decoded instances. Both sites thus compute the same
+ * hash, even if the receiver skips an unknown field or rejects an instance. Immutable.
+ */
+public final class InstanceGroup {
+    static final InstanceGroup EMPTY = new InstanceGroup(new byte[0]);
+
+    private final byte[] bytes;
+    private final InstanceGroups.Hash hash;
+
+    /**
+     * The decoded instances of a group.
+     *
+     * @param invalid the number of instances that were skipped because they failed validation
+     */
+    public record Content(List<Instance> instances, int invalid) {}
+
+    InstanceGroup(byte[] bytes) {
+        this.bytes = bytes;
+        hash = InstanceGroups.Hash.of(bytes);
+    }
+
+    /** Reads the instances. Never throws. */
+    public Content content() {
+        List<String> problems = new ArrayList<>();
+        List<Instance> instances =
+                InstanceCodec.decodeAll(bytes, InstanceGroups.MAX_INSTANCES, problems::add);
+        return new Content(instances, problems.size());
+    }
+
+    int size() {
+        return bytes.length;
+    }
+
+    InstanceGroups.Hash hash() {
+        return hash;
+    }
+
+    int shortHash() {
+        return (int) (hash.high() >>> 32);
+    }
+
+    void write(MessageFields out) {
+        out.number(bytes.length, 4).bytes(bytes);
+    }
+
+    static InstanceGroup read(ByteBuffer in) {
+        return new InstanceGroup(MessageFields.bytes(in, in.getInt()));
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Links between sites. {@link io.gossipdiscovery.sites.internal.LinkNode} runs them, with the HTTP
+ * server of the bridge. This is not API: applications configure links with properties.
+ */
+@NullMarked
+package io.gossipdiscovery.sites.internal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,169 @@
+package io.gossipdiscovery.sites.internal.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
+import io.gossipdiscovery.bridge.internal.registry.EurekaField;
+import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
+import io.gossipdiscovery.bridge.internal.registry.Registry;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
+import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.SecurityMode;
+import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.swim.membership.ReceivedMetadata;
+import io.gossipdiscovery.internal.swim.message.MetadataCodec;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.sites.internal.link.InstanceGroups;
+import io.gossipdiscovery.sites.internal.link.SiteSettings.LinkSettings;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * Every entrance gives the same answer for a generated host as a member does that receives it by
+ * gossip. The node only advertises its address, and nothing connects to the generated hosts.
+ */
+class EntrancesTest {
+    private static final List<EurekaField> URLS =
+            List.of(
+                    EurekaField.HOME_URL,
+                    EurekaField.HEALTH_URL,
+                    EurekaField.STATUS_URL,
+                    EurekaField.SECURE_HEALTH_URL);
+    private static final String GOOD_HOST = "192.0.2.99";
+
+    @ParameterizedTest(name = "node at {0}, seed {1}")
+    @CsvSource({"192.0.2.10,1", "192.0.2.10,2", "127.0.0.1,3"})
+    void allEntrancesAgreeWithAMember(String advertised, long seed) {
+        Random random = new Random(seed);
+        Set<Boolean> answers = new HashSet<>();
+        try (RunningNode node = start(advertised)) {
+            for (int i = 0; i < 200; i++) {
+                String host = host(random);
+                boolean isAllowed = isKeptByAMember(Instance.of("orders", "1", host, 80), node);
+                answers.add(isAllowed);
+
+                checkAsHost(node, host, isAllowed);
+                checkInEurekasFields(node, host, isAllowed);
+            }
+        }
+        assertThat(answers).as("the generator makes hosts of both kinds").hasSize(2);
+    }
+
+    private static RunningNode start(String advertised) {
+        return RunningNode.start(
+                NodeConfig.local()
+                        .cluster("test-" + UUID.randomUUID())
+                        .bind("127.0.0.1", 0)
+                        .bind(it -> it.withAdvertisedAddress(advertised))
+                        .security(it -> it.withMode(SecurityMode.NONE)));
+    }
+
+    private static String host(Random random) {
+        int[] firstBytes = {0, 10, 126, 127, 128, 169, 192, 224, 239};
+        int second = random.nextBoolean() ? 254 : random.nextInt(256);
+        String v4 =
+                "%d.%d.%d.%d"
+                        .formatted(
+                                firstBytes[random.nextInt(firstBytes.length)],
+                                second,
+                                random.nextInt(256),
+                                random.nextInt(256));
+        List<String> all =
+                List.of(
+                        v4,
+                        v4,
+                        "::ffff:" + v4,
+                        "::" + v4,
+                        "%x::%x".formatted(0xfc00 + random.nextInt(0x400), random.nextInt(9)),
+                        "::" + random.nextInt(3),
+                        List.of("", "a.", "ip6-").get(random.nextInt(3))
+                                + "LocalHost"
+                                + List.of("", ".", "6", ".localdomain", ".example")
+                                        .get(random.nextInt(5)));
+        return all.get(random.nextInt(all.size()));
+    }
+
+    private static boolean isKeptByAMember(Instance instance, RunningNode owner) {
+        NodeId id = owner.self();
+        byte[] content =
+                MetadataCodec.encode(new NodeMetadata(1, new TreeMap<>(), List.of(instance)));
+        Address member = id.address().withPort(1);
+        return !ReceivedMetadata.read(new Rumor.Metadata(id, 1, content), member, reason -> {})
+                .instances()
+                .isEmpty();
+    }
+
+    private static void checkAsHost(RunningNode node, String host, boolean isAllowed) {
+        Instance instance = Instance.of("orders", "1", host, 80);
+        Instance managed =
+                instance.withHost(GOOD_HOST)
+                        .withMetadata(Map.of(Instance.MANAGEMENT_ADDRESS, host));
+        for (Instance it : List.of(instance, managed)) {
+            assertThat(succeeds(() -> node.register(it.withService("own"))))
+                    .as("register %s", it)
+                    .isEqualTo(isAllowed);
+            assertThat(succeeds(() -> node.held().hold(it, Holding.ELSEWHERE)))
+                    .as("hold %s", it)
+                    .isEqualTo(isAllowed);
+            assertThat(succeeds(() -> registry(node).register(EurekaRegistration.unpack(it), "")))
+                    .as("bridge %s", it)
+                    .isEqualTo(isAllowed);
+        }
+        var link =
+                new LinkSettings(
+                        "us", Path.of("key"), List.of(), List.of(), List.of("orders"), List.of());
+        ImportValidator.Result imported =
+                new ImportValidator(link, node.self().address())
+                        .check(
+                                InstanceGroups.of(List.of(new InstanceGroups.Entry(instance))),
+                                Set.of());
+        assertThat(imported.services().get("orders"))
+                .as("link %s", host)
+                .hasSize(isAllowed ? 1 : 0);
+    }
+
+    private static void checkInEurekasFields(RunningNode node, String host, boolean isAllowed) {
+        EurekaRegistration usual =
+                EurekaRegistration.unpack(Instance.of("cart", "1", GOOD_HOST, 80));
+        String url = "https://user@" + (host.contains(":") ? "[" + host + "]" : host) + "/x";
+        EurekaRegistration sent = usual.with(EurekaField.IP, host);
+        for (EurekaField field : URLS) {
+            sent = sent.with(field, url);
+        }
+
+        registry(node).register(sent, "");
+
+        EurekaRegistration listed =
+                EurekaRegistration.unpack(node.held().get(sent.key()).orElseThrow());
+        assertThat(listed).as("ipAddr and URLs with %s", host).isEqualTo(isAllowed ? sent : usual);
+    }
+
+    private static Registry registry(RunningNode node) {
+        return new Registry(ClusterNode.of(node), new BridgeCounters(), ServicePatterns.NONE, 0);
+    }
+
+    private static boolean succeeds(Runnable entrance) {
+        try {
+            entrance.run();
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+}
