@@ -64,19 +64,8 @@ public interface Diagnostics {
      */
     boolean isIsolated();
 
-    /**
-     * Returns whether this node has just started and is still learning the member list. Joining
-     * ends when its member list matches that of a peer, when it turns out to have no seeds, or
-     * after about 5 s.
-     */
-    boolean isJoining();
-
-    /**
-     * Returns whether this node has received the cluster's members from another node, or has no
-     * seed other than itself. Until then, a service that is missing from the catalog may exist
-     * nevertheless. Unlike {@link #isJoining}, this has no timeout.
-     */
-    boolean hasView();
+    /** Returns whether this node has joined its cluster. */
+    JoinStatus joinStatus();
 
     /**
      * Returns whether peers seem unable to reach this node's advertised address: they reply to this

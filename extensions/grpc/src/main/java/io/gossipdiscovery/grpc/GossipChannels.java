@@ -68,7 +68,7 @@ public final class GossipChannels {
      */
     private static Catalog firstView(GossipDiscovery node) {
         while (node.isRunning()
-                && node.diagnostics().isJoining()
+                && node.diagnostics().joinStatus().isJoining()
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
         }

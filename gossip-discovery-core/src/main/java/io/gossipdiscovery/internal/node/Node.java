@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.node;
 
+import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.engine.Engine;
@@ -88,6 +89,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     private final WarningLogger warnings;
     private final ProblemMonitor problems;
     private final PeerSearch peerSearch;
+    private final JoinTracker join;
     private final List<SwimListener> listeners = new ArrayList<>();
     private final Supervisor supervisor;
     private final LocalServices services;
@@ -139,6 +141,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         warnings = new WarningLogger(view, !seeds.answers().isEmpty());
         problems = new ProblemMonitor(view);
         peerSearch = new PeerSearch(config, seeds, view, threads, keyWarnings);
+        join = new JoinTracker(view::members, seeds::answers, !config.seeds().isEmpty());
         supervisor = new Supervisor(newEngine(self, eventLoop, transport), this);
         messageHandlers = new MessageHandlers(threads, this::answer);
         services =
@@ -346,6 +349,10 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         return supervisor.failure();
     }
 
+    JoinStatus joinStatus() {
+        return join.status();
+    }
+
     public CompletableFuture<Void> joined() {
         return forApplication(joined);
     }
@@ -437,7 +444,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         if (swim.joinState().hasPeer() && firstPeer.complete(null)) {
             threads.background().execute(this::firstPeerFound);
         }
-        if (!joined.isDone() && firstPeer.isDone() && swim.hasView()) {
+        if (join.update(swim.expectsMembers(), swim.hasViewOfPeer())) {
             joined.complete(null);
         }
         started.complete(null);

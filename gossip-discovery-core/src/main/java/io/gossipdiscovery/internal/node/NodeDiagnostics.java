@@ -2,6 +2,7 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.diagnostics.Diagnostics;
+import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.EncryptionStatus;
@@ -158,13 +159,8 @@ public final class NodeDiagnostics implements Diagnostics {
     }
 
     @Override
-    public boolean hasView() {
-        return node.view().hasView();
-    }
-
-    @Override
-    public boolean isJoining() {
-        return node.view().isJoining();
+    public JoinStatus joinStatus() {
+        return node.joinStatus();
     }
 
     /** Returns the last few nodes whose probes have arrived at this node's advertised address. */

@@ -52,8 +52,6 @@ public final class NodeState implements SwimListener {
     private volatile int peers;
     private volatile int localHealth;
     private volatile boolean isIsolated;
-    private volatile boolean isJoining = true;
-    private volatile boolean hasView;
     private volatile List<Address> reachedBy = List.of();
     private boolean isChanged = true;
     private boolean isRejoining;
@@ -103,14 +101,6 @@ public final class NodeState implements SwimListener {
         return reachedBy;
     }
 
-    boolean hasView() {
-        return hasView;
-    }
-
-    boolean isJoining() {
-        return isJoining;
-    }
-
     /** Returns a number that grows with each change of the members or the catalog. */
     public long changes() {
         return changes.get();
@@ -128,18 +118,10 @@ public final class NodeState implements SwimListener {
 
     /** Copies the protocol's member list, if changed, and notifies watchers. Event loop only. */
     void publish(Swim swim) {
-        // hasView tells the application that the member list is complete. If that is no longer
-        // true, as when a lone node meets its first peer, clear the flag before publishing the
-        // members. A partial list then never looks complete.
-        hasView = hasView && swim.hasView();
         if (isChanged && !isRejoining) {
             copyMembers(swim);
         }
-        // Update isJoining after publishing the members, so that the catalog is complete when the
-        // application sees that joining has ended.
-        isJoining = isJoining && swim.expectsMembers();
         reachedBy = swim.reachedBy();
-        hasView = swim.hasView();
     }
 
     private synchronized void copyMembers(Swim swim) {

@@ -347,11 +347,9 @@ public final class Swim {
         return joiner.expectsMembers();
     }
 
-    /**
-     * Returns whether this node has received a peer's member list, or has no seeds to ask for one.
-     */
-    public boolean hasView() {
-        return joiner.hasView();
+    /** Returns whether this node has received a peer's member list. */
+    public boolean hasViewOfPeer() {
+        return membership.members().join().hasViewOfPeer();
     }
 
     /** Returns the last few nodes whose pings have arrived at this node's advertised address. */

@@ -81,7 +81,7 @@ class EurekaFuzzTest {
     @MethodSource("samples")
     @FuzzTest
     void anyRequestIsServedOrRefused(byte[] bytes) throws XMLStreamException {
-        while (NODE.diagnostics().isJoining()) {
+        while (NODE.diagnostics().joinStatus().isJoining()) {
             Thread.yield();
         }
         NODE.held().all().forEach(it -> NODE.held().release(it.key()));

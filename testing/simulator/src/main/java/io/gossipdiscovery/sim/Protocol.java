@@ -112,6 +112,11 @@ public interface Protocol {
         return false;
     }
 
+    /** Whether the node has received a peer's member list. */
+    default boolean hasViewOfPeer() {
+        return true;
+    }
+
     /** Whether the node assumes that it is cut off. */
     default boolean isIsolated() {
         return false;

@@ -145,6 +145,11 @@ public final class SimNode implements Host {
         return protocol.expectsMembers();
     }
 
+    /** Whether the present process has received a peer's member list. */
+    public boolean hasViewOfPeer() {
+        return protocol.hasViewOfPeer();
+    }
+
     /** Whether the present process assumes that it is cut off. */
     public boolean isIsolated() {
         return protocol.isIsolated();

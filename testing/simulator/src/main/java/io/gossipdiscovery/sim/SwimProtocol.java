@@ -172,6 +172,11 @@ public class SwimProtocol implements Protocol {
     }
 
     @Override
+    public boolean hasViewOfPeer() {
+        return swim.hasViewOfPeer();
+    }
+
+    @Override
     public boolean isIsolated() {
         return swim.isIsolated();
     }

@@ -103,7 +103,7 @@ final class Checks {
 
     void run() {
         for (SimCaller caller : home.callers) {
-            if (caller.process.isServing() && !caller.process.isJoining()) {
+            if (caller.process.isServing() && !caller.process.joinStatus().isJoining()) {
                 List<Problem> problems = caller.problems();
                 caller.services().forEach(it -> call(caller, it, problems));
                 checkReports(caller, problems);

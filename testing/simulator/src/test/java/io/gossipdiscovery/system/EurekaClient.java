@@ -76,7 +76,10 @@ final class EurekaClient {
     private Optional<SimBridge> findServer() {
         List<SimBridge> working =
                 site.bridges.stream()
-                        .filter(it -> it.process.isServing() && !it.process.isJoining())
+                        .filter(
+                                it ->
+                                        it.process.isServing()
+                                                && !it.process.joinStatus().isJoining())
                         .filter(
                                 it ->
                                         world.firewall.pass(

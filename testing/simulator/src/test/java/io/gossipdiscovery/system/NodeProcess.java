@@ -3,12 +3,14 @@ package io.gossipdiscovery.system;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.HeldInstances;
+import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.HeldInstanceClaims;
 import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.node.JoinTracker;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
-import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -53,7 +55,7 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
 
     private List<Member> members = List.of();
     private Catalog notified = keeper.catalog();
-    private boolean isJoining = true;
+    private final JoinTracker join = new JoinTracker(() -> members, this::seeds, false);
     private boolean isCopying;
     private boolean isTicking;
     private boolean isAnnouncing;
@@ -243,9 +245,11 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
     }
 
     @Override
-    public boolean isJoining() {
-        isJoining = isJoining && (isCopying || node.expectsMembers());
-        return isJoining;
+    public JoinStatus joinStatus() {
+        if (!isCopying) {
+            join.update(node.expectsMembers(), node.hasViewOfPeer());
+        }
+        return join.status();
     }
 
     @Override
@@ -253,20 +257,11 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
         return node.isIsolated();
     }
 
-    @Override
-    public boolean hasOtherSeeds() {
-        return firstSeeds.length > 0;
-    }
-
-    @Override
-    public boolean lacksSeed() {
-        List<Address> live =
-                members().stream()
-                        .filter(it -> it.status().isLive())
-                        .map(it -> it.id().address())
-                        .toList();
+    private List<SeedLookup> seeds() {
         return IntStream.of(firstSeeds)
-                .anyMatch(seed -> !live.contains(world.cluster.node(seed).address()));
+                .mapToObj(seed -> world.cluster.node(seed).address())
+                .map(it -> new SeedLookup(it.toString(), List.of(it), ""))
+                .toList();
     }
 
     /** Only a client that is also a member needs these, and the model has none. */

@@ -4,7 +4,8 @@ import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 
 /**
- * Tracks this node's progress in joining the cluster.
+ * Tracks how complete this node's member list is, which the protocol needs to pace gossip and sync.
+ * Whether the application may consider the node joined is decided by {@code JoinTracker}.
  *
  * <p>The node is always in one {@link State}. In any state, its member list may still lack the
  * newest members: see {@link #isGrowing} and {@link #isCatchingUp}.

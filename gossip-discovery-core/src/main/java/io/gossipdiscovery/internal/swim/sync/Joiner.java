@@ -51,12 +51,6 @@ public final class Joiner {
     private List<Address> seeds = List.of();
     private boolean areSeedsKnown;
 
-    /**
-     * Whether this node has no seeds other than itself. This is false while a seed's name does not
-     * resolve, because that seed may still appear.
-     */
-    private boolean hasNoOtherSeeds;
-
     private final Timer round = new Timer();
     private int rounds;
 
@@ -79,8 +73,6 @@ public final class Joiner {
         areSeedsKnown = true;
         List<Address> others = new ArrayList<>(new LinkedHashSet<>(addresses));
         others.remove(members.self().address());
-        hasNoOtherSeeds =
-                others.isEmpty() && (!addresses.isEmpty() || context.config().seeds().isEmpty());
         if (!others.equals(seeds)) {
             seeds = others;
             startRoundIn(0);
@@ -104,13 +96,6 @@ public final class Joiner {
     /** Returns whether this node has just started, and expects to learn of further members. */
     public boolean expectsMembers() {
         return members.join().expectsMembers(!areSeedsKnown || !seeds.isEmpty());
-    }
-
-    /**
-     * Returns whether this node has received a peer's member list, or has no seeds to ask for one.
-     */
-    public boolean hasView() {
-        return members.join().hasViewOfPeer() || hasNoOtherSeeds && members.live().isEmpty();
     }
 
     /** Returns the first seed in the seed list that is a live member. */

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.internal.node;
 
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.diagnostics.JoinStatus.State;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
@@ -61,7 +62,7 @@ public final class InitialViewWaiter {
     private final long startNanos = System.nanoTime();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private volatile boolean isOver;
-    private volatile boolean hasView;
+    private volatile boolean needsNoWarning;
 
     /**
      * Starts the wait, unless the node is the first one on this machine.
@@ -74,12 +75,12 @@ public final class InitialViewWaiter {
         this.joinTimeout = joinTimeout;
         List<String> seeds = node.diagnostics().seeds().stream().map(SeedLookup::source).toList();
         if (!seeds.isEmpty() && seeds.equals(defaultSeeds) && joinTimeout.isZero()) {
-            hasView =
+            needsNoWarning =
                     seeds.stream()
                             .map(Address::parse)
                             .filter(it -> !it.equals(node.self().address()))
                             .allMatch(JoinGateInputs::refuses);
-            isOver = hasView;
+            isOver = needsNoWarning;
         }
     }
 
@@ -117,26 +118,24 @@ public final class InitialViewWaiter {
         while (!isReady(service) && canBlock()) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
-        if (hasView) {
+        if (needsNoWarning) {
             return;
         }
-        if (!node.diagnostics().hasView() || isInDoubt(service)) {
+        if (!node.diagnostics().joinStatus().hasView() || isInDoubt(service)) {
             warn(service);
         } else if (elapsed().compareTo(limit(joinTimeout)) >= 0 && !isInDoubt(null)) {
-            hasView = true;
+            needsNoWarning = true;
         }
     }
 
     /**
      * Returns whether the service may seem to have no instances only because this node has not
-     * reached all seeds yet. Always false for a node on a loopback address. Its default seeds are a
-     * range of local ports, most of which never answer.
+     * reached all seeds yet.
      */
     private boolean isInDoubt(@Nullable String service) {
         return node.isRunning()
-                && !node.self().address().isLoopback()
-                && !knowsOtherInstance(service)
-                && !node.diagnostics().explainSeeds().isEmpty();
+                && node.diagnostics().joinStatus().lacksSeed()
+                && !knowsOtherInstance(service);
     }
 
     /**
@@ -162,9 +161,9 @@ public final class InitialViewWaiter {
 
     private boolean isExpected() {
         boolean hasPeer = node.members().size() > 1;
-        // A node without seeds considers its member list complete at once. If a join timeout is
-        // set, wait for a peer anyway, because seeds may still appear.
-        boolean isComplete = node.diagnostics().hasView() && (hasPeer || joinTimeout.isZero());
+        // If a join timeout is set, even a node without seeds waits, because a peer may contact it.
+        State state = node.diagnostics().joinStatus().state();
+        boolean isComplete = state == State.JOINED || state == State.ALONE && joinTimeout.isZero();
         long limitNanos = Math.max(limit(joinTimeout).toNanos(), hasPeer ? MIN_NANOS_WITH_PEER : 0);
         return node.isRunning() && !isComplete && elapsed().toNanos() < limitNanos;
     }

@@ -25,7 +25,7 @@ record JoinGateInputs(RunningNode node, List<String> readySeeds) implements Join
 
     @Override
     public boolean hasView() {
-        return node.diagnostics().hasView();
+        return node.diagnostics().joinStatus().hasView();
     }
 
     @Override

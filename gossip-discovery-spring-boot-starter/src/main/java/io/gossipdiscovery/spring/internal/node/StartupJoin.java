@@ -95,14 +95,14 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
     private void awaitPeers(RunningNode running) {
         Duration timeout = settings.waitingTime();
 
-        CompletableFuture<Void> joined = running.diagnostics().firstPeer();
+        CompletableFuture<Void> firstPeer = running.diagnostics().firstPeer();
         while (canWait(running)) {
-            boolean hasJoined = joined.isDone();
-            if (hasJoined && peers(running).stream().allMatch(Member::isVisible)) {
+            boolean hasFoundPeer = firstPeer.isDone();
+            if (hasFoundPeer && peers(running).stream().allMatch(Member::isVisible)) {
                 return;
             }
             if (node.timeSinceStart().compareTo(timeout) >= 0) {
-                timedOut(running, hasJoined);
+                timedOut(running, hasFoundPeer);
                 return;
             }
             LockSupport.parkNanos(POLL_NANOS);
@@ -150,7 +150,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
     private static List<?> progress(RunningNode running) {
         return List.of(
                 running.members().size(),
-                running.diagnostics().hasView(),
+                running.diagnostics().joinStatus(),
                 running.diagnostics().reachedBy().size());
     }
 
@@ -191,9 +191,9 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
                 .toList();
     }
 
-    private void timedOut(RunningNode running, boolean hasJoined) {
+    private void timedOut(RunningNode running, boolean hasFoundPeer) {
         long millis = settings.waitingTime().toMillis();
-        if (settings.required() && !hasJoined) {
+        if (settings.required() && !hasFoundPeer) {
             throw new InvalidGossipPropertyException(
                     "gossip.discovery.join.required",
                     "is true, but this node found no other node of cluster '"
@@ -210,7 +210,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
         if (millis > 0) {
             log.info(
                     "{} within {} ms (gossip.discovery.join.timeout). The application continues.",
-                    hasJoined ? "Did not find the services of all nodes" : "Found no other node",
+                    hasFoundPeer ? "Did not find the services of all nodes" : "Found no other node",
                     millis);
         }
     }

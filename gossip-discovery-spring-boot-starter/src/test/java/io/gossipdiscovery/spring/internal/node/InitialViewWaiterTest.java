@@ -79,7 +79,13 @@ class InitialViewWaiterTest {
                         .subscribeOn(Schedulers.single())
                         .toFuture();
         await().atMost(LIMIT)
-                .until(() -> node.isRunning() && !node.discovery().diagnostics().isJoining());
+                .until(
+                        () ->
+                                node.isRunning()
+                                        && !node.discovery()
+                                                .diagnostics()
+                                                .joinStatus()
+                                                .isJoining());
 
         assertThat(Mono.just("free").publishOn(Schedulers.single()).block(LIMIT)).isEqualTo("free");
         assertThat(blocking).isNotDone();
@@ -112,7 +118,8 @@ class InitialViewWaiterTest {
         Thread thread = new Thread(lookUp);
 
         try (GossipDiscovery fresh = network.start(plain.bind("10.0.0.2", 7946))) {
-            await().atMost(LIMIT).until(node.discovery().diagnostics()::hasView);
+            await().atMost(LIMIT)
+                    .until(() -> node.discovery().diagnostics().joinStatus().hasView());
             assertThat(fresh.members()).hasSize(2);
             var reactive =
                     new GossipReactiveDiscoveryClient(

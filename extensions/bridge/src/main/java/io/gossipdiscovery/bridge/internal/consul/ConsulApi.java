@@ -8,7 +8,7 @@ import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
-import io.gossipdiscovery.bridge.internal.runtime.ClusterJoinCheck;
+import io.gossipdiscovery.bridge.internal.runtime.CatalogCompleteness;
 import io.gossipdiscovery.bridge.internal.runtime.Datacenters;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.model.Subscription;
@@ -70,7 +70,7 @@ public final class ConsulApi implements RequestHandler {
 
     private final BridgeContext context;
     private final BooleanSupplier isReady;
-    private final ClusterJoinCheck joinCheck;
+    private final CatalogCompleteness completeness;
     private final Datacenters datacenters;
     private final SnapshotCache snapshots =
             new SnapshotCache(System.currentTimeMillis(), ThreadLocalRandom.current().nextInt());
@@ -99,7 +99,7 @@ public final class ConsulApi implements RequestHandler {
     public ConsulApi(BridgeContext context, BooleanSupplier isReady) {
         this.context = context;
         this.isReady = isReady;
-        joinCheck = new ClusterJoinCheck(context.node());
+        completeness = new CatalogCompleteness(context.node());
         datacenters = new Datacenters(context.config());
     }
 
@@ -183,7 +183,7 @@ public final class ConsulApi implements RequestHandler {
     private Response answer(List<String> path, Read read, ConsulQuery query) {
         requireReady();
         IndexedSnapshot snapshot = snapshots.get(query.snapshot(read.snapshot));
-        if (!joinCheck.isOver() && read.canWait && snapshot.entries.isEmpty()) {
+        if (!completeness.isComplete() && read.canWait && snapshot.entries.isEmpty()) {
             throw new HttpStatusException(
                     503, "This bridge has not found its cluster yet. See its log.");
         }

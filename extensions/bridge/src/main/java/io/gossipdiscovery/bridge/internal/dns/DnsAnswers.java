@@ -4,7 +4,7 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.runtime.AllowedAddresses;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
-import io.gossipdiscovery.bridge.internal.runtime.ClusterJoinCheck;
+import io.gossipdiscovery.bridge.internal.runtime.CatalogCompleteness;
 import io.gossipdiscovery.bridge.internal.runtime.RemoteInstances;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
@@ -86,7 +86,7 @@ public final class DnsAnswers {
 
     private final BridgeContext context;
     private final BooleanSupplier isReady;
-    private final ClusterJoinCheck joinCheck;
+    private final CatalogCompleteness completeness;
     private final DnsZone zone;
     private final HostAddresses hosts;
     private final Name domain;
@@ -98,7 +98,7 @@ public final class DnsAnswers {
                         name -> AllowedAddresses.of(name, context.node().self().address()).get(0));
         this.context = context;
         this.isReady = isReady;
-        joinCheck = new ClusterJoinCheck(context.node());
+        completeness = new CatalogCompleteness(context.node());
         zone = new DnsZone(context.node(), context.config());
         domain = Name.fromConstantString(context.config().domain() + ".");
         soa =
@@ -234,7 +234,7 @@ public final class DnsAnswers {
             return Rcode.SERVFAIL;
         }
         DnsZone.Found found = zone.find(labels(name));
-        if (!joinCheck.isOver() && found == DnsZone.Nothing.UNKNOWN) {
+        if (!completeness.isComplete() && found == DnsZone.Nothing.UNKNOWN) {
             return Rcode.SERVFAIL;
         }
         if (found instanceof DnsZone.Instances instances) {

@@ -166,7 +166,7 @@ public final class EurekaApi implements RequestHandler {
         if (request.method().equals("GET")) {
             return CompletableFuture.completedFuture(read(request, path));
         }
-        if (node.diagnostics().isJoining()) {
+        if (node.diagnostics().joinStatus().isJoining()) {
             throw new HttpStatusException(
                     503, "This bridge is joining its cluster. That takes up to 5 s.");
         }

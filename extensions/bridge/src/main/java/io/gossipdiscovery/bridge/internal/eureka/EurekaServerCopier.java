@@ -78,7 +78,7 @@ final class EurekaServerCopier {
     }
 
     private void read() {
-        if (context.node().diagnostics().isJoining()) {
+        if (context.node().diagnostics().joinStatus().isJoining()) {
             thread.schedule(
                     ThreadFailureGuard.task(this::read), POLL_MILLIS, TimeUnit.MILLISECONDS);
             return;

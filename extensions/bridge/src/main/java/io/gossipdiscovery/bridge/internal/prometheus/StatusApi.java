@@ -61,7 +61,7 @@ public record StatusApi(
         Diagnostics diagnostics = context.node().diagnostics();
         boolean canServe =
                 context.config().ports().containsKey(Api.EUREKA)
-                        ? !diagnostics.isJoining()
+                        ? !diagnostics.joinStatus().isJoining()
                         : isReady.getAsBoolean();
         boolean isUp =
                 context.node().isRunning()

@@ -4,8 +4,8 @@ import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.registry.ClusterRegistrations;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
-import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
@@ -115,7 +115,7 @@ public final class ReadinessTracker {
     private void ask(long waitedMillis) {
         if (isReady()) {
             log.info("The bridge is ready, and lists the services");
-        } else if (node.diagnostics().isJoining()) {
+        } else if (node.diagnostics().joinStatus().isJoining()) {
             askLater(MIN_WAIT_MILLIS);
         } else {
             askLater(Math.min(MAX_WAIT_MILLIS, 2 * waitedMillis));
@@ -162,17 +162,17 @@ public final class ReadinessTracker {
     }
 
     private Readiness facts() {
-        // Read isJoining before the members. In the opposite order, the join could finish in
+        // Read the status before the members. In the opposite order, the join could finish in
         // between, and an incomplete member list would be taken as complete.
-        boolean isJoining = node.diagnostics().isJoining();
+        JoinStatus join = node.diagnostics().joinStatus();
         List<Member> live = node.members().stream().filter(it -> it.status().isLive()).toList();
-        if (!isJoining && live.size() == 1 && ClusterNode.of(node).hasOtherSeeds()) {
+        if (live.size() == 1 && !join.isJoining() && !join.isWholeCluster()) {
             aloneNanos = System.nanoTime();
         }
         boolean lacksPeers = System.nanoTime() - aloneNanos < REUNION_NANOS;
         boolean servesEureka = context.config().ports().containsKey(Api.EUREKA);
         return new Readiness(
-                isJoining,
+                join.isJoining(),
                 lacksPeers,
                 !live.stream().allMatch(Member::isVisible),
                 servesEureka,

@@ -3,6 +3,7 @@ package io.gossipdiscovery.bridge.internal.runtime;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.HeldInstances;
+import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.model.Instance;
@@ -27,15 +28,9 @@ public interface ClusterNode {
     /** Returns whether the node is running, and has not failed. */
     boolean isWorking();
 
-    boolean isJoining();
+    JoinStatus joinStatus();
 
     boolean isIsolated();
-
-    /** Returns whether the node has a seed that is not the node itself. */
-    boolean hasOtherSeeds();
-
-    /** Returns whether one of the seeds is not a member. */
-    boolean lacksSeed();
 
     /** Returns the instances that were recently removed from the catalog. */
     List<Instance> endedInstances();
@@ -68,24 +63,13 @@ public interface ClusterNode {
             }
 
             @Override
-            public boolean isJoining() {
-                return node.diagnostics().isJoining();
+            public JoinStatus joinStatus() {
+                return node.diagnostics().joinStatus();
             }
 
             @Override
             public boolean isIsolated() {
                 return node.diagnostics().isIsolated();
-            }
-
-            @Override
-            public boolean hasOtherSeeds() {
-                return node.diagnostics().seeds().stream()
-                        .anyMatch(seed -> !seed.addresses().equals(List.of(self().address())));
-            }
-
-            @Override
-            public boolean lacksSeed() {
-                return !node.diagnostics().explainSeeds().isEmpty();
             }
 
             @Override

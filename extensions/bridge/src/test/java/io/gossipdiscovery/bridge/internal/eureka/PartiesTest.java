@@ -53,7 +53,7 @@ class PartiesTest {
                 Bridge.start(
                         node,
                         BridgeConfig.create().withPort(Api.EUREKA, "0").withTokenFile(tokens));
-        await().until(() -> !node.diagnostics().isJoining());
+        await().until(() -> !node.diagnostics().joinStatus().isJoining());
     }
 
     @AfterEach

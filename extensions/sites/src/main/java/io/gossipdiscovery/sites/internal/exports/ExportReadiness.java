@@ -62,7 +62,7 @@ final class ExportReadiness {
                 || learnedAs != null && isNew(nowNanos) && isOnIsland()) {
             learnedAs = null;
         } else if (!node.self().equals(learnedAs)) {
-            learnedAs = !node.isJoining() && knowsMembers() ? node.self() : null;
+            learnedAs = !node.joinStatus().isJoining() && knowsMembers() ? node.self() : null;
             learnedNanos = nowNanos;
         }
         return learnedAs != null;
@@ -87,7 +87,7 @@ final class ExportReadiness {
         List<Member> live = node.members().stream().filter(it -> it.status().isLive()).toList();
         return live.stream().allMatch(Member::isVisible)
                 && !isOnIsland()
-                && (live.size() > 1 || !node.hasOtherSeeds() || isSiteOfOneNode());
+                && (live.size() > 1 || node.joinStatus().isWholeCluster() || isSiteOfOneNode());
     }
 
     /**
@@ -101,7 +101,7 @@ final class ExportReadiness {
     private boolean isOnIsland() {
         return !node.self().address().isLoopback()
                 && !exported.isEmpty()
-                && (node.lacksSeed()
+                && (node.joinStatus().lacksSeed()
                         || node.members().stream()
                                 .noneMatch(it -> it.status().isLive() && it.links().isEmpty()))
                 && exported.stream().allMatch(it -> node.catalog().all(it).isEmpty());

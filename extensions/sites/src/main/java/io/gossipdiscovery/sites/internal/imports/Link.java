@@ -104,7 +104,8 @@ public final class Link {
                         } else {
                             imports.releaseUnreachable();
                         }
-                    } else if (report.state() == State.CONNECTING && !context.node().isJoining()) {
+                    } else if (report.state() == State.CONNECTING
+                            && !context.node().joinStatus().isJoining()) {
                         state = new LinkState(report.home(), config.site(), nowNanos);
                         poller.tick(nowNanos);
                     }

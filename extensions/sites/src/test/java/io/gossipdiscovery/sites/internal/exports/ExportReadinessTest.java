@@ -26,7 +26,7 @@ class ExportReadinessTest {
     void aPeerThatKnowsNoExportProvesNothingWhileASeedIsMissing() {
         try (RunningNode fresh = start(2);
                 RunningNode link = start(1, "10.0.0.2:7946", "10.0.0.3:7946")) {
-            await().until(() -> link.diagnostics().hasView() && !link.diagnostics().isJoining());
+            await().until(() -> link.diagnostics().joinStatus().hasView());
             ExportReadiness knowledge = new ExportReadiness(ClusterNode.of(link), List.of("stock"));
 
             assertThat(knowledge.isReady(0)).isFalse();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-class ClusterJoinCheckTest {
+class CatalogCompletenessTest {
 
     private final MemoryNetwork network = new MemoryNetwork();
 
@@ -23,13 +23,15 @@ class ClusterJoinCheckTest {
         try (GossipDiscovery one = start(1, 2, 3);
                 GossipDiscovery other = start(2, 1)) {
             await().until(() -> one.members().size() == 2 && other.members().size() == 2);
-            ClusterJoinCheck search = new ClusterJoinCheck(one);
-            assertThat(search.isOver()).isFalse();
-            assertThat(new ClusterJoinCheck(other).isOver()).as("no seed is missing").isTrue();
+            CatalogCompleteness search = new CatalogCompleteness(one);
+            assertThat(search.isComplete()).isFalse();
+            assertThat(new CatalogCompleteness(other).isComplete())
+                    .as("no seed is missing")
+                    .isTrue();
 
             try (GossipDiscovery application = start(4, 1)) {
                 application.register(Instance.of("stock", "stock-1", "10.0.0.4", 80));
-                await().until(search::isOver);
+                await().until(search::isComplete);
             }
         }
     }

@@ -1,0 +1,89 @@
+package io.gossipdiscovery.internal.node;
+
+import io.gossipdiscovery.diagnostics.JoinStatus;
+import io.gossipdiscovery.diagnostics.JoinStatus.State;
+import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Member;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Decides whether this node has joined its cluster. Everything that waits for the join reads this
+ * answer. It has no clock and does no I/O. One thread updates it, and any thread may read it.
+ */
+public final class JoinTracker {
+
+    private final Supplier<List<Member>> members;
+    private final Supplier<List<SeedLookup>> seeds;
+    private final boolean hasConfiguredSeeds;
+
+    /** What the protocol has reported. It is never {@code ALONE}, which depends on the seeds. */
+    private volatile State progress = State.JOINING;
+
+    /**
+     * Creates the tracker of a node that is starting.
+     *
+     * @param members supplies the members that the application sees, this node first
+     * @param hasConfiguredSeeds whether the settings name seeds. Further seed sources do not count
+     */
+    public JoinTracker(
+            Supplier<List<Member>> members,
+            Supplier<List<SeedLookup>> seeds,
+            boolean hasConfiguredSeeds) {
+        this.members = members;
+        this.seeds = seeds;
+        this.hasConfiguredSeeds = hasConfiguredSeeds;
+    }
+
+    /**
+     * Records the progress of the protocol. Call this after publishing the members, so that the
+     * catalog is complete by the time that the application sees the join end.
+     *
+     * @param expectsMembers whether the protocol has just started and expects further members. It
+     *     does so again after an internal restart, during which the old catalog stays valid
+     * @return whether this node has joined
+     */
+    public boolean update(boolean expectsMembers, boolean hasViewOfPeer) {
+        if (hasViewOfPeer) {
+            progress = State.JOINED;
+        } else if (!expectsMembers || progress == State.JOINED) {
+            progress = State.SEARCHING;
+        }
+        return progress == State.JOINED;
+    }
+
+    public JoinStatus status() {
+        State state = progress; // read first, so that the members are at least as recent
+        List<Member> known = members.get();
+        if (known.isEmpty()) {
+            return new JoinStatus(State.JOINING, true); // the protocol has not started yet
+        }
+        Address self = known.get(0).id().address();
+        List<SeedLookup> lookups = seeds.get();
+        boolean isAlone =
+                state != State.JOINING
+                        && hasNoOtherSeed(lookups, self)
+                        && known.stream().skip(1).noneMatch(it -> it.status().isLive());
+        boolean lacksSeed =
+                !self.isLoopback() && lookups.stream().anyMatch(it -> isMissing(it, known));
+        return new JoinStatus(isAlone ? State.ALONE : state, lacksSeed);
+    }
+
+    /** If none of the configured seeds has an address, one of them may still appear. */
+    private boolean hasNoOtherSeed(List<SeedLookup> lookups, Address self) {
+        List<Address> found = lookups.stream().flatMap(it -> it.addresses().stream()).toList();
+        return found.isEmpty() ? !hasConfiguredSeeds : found.stream().allMatch(self::equals);
+    }
+
+    private static boolean isMissing(SeedLookup seed, List<Member> members) {
+        return seed.addresses().isEmpty()
+                || !seed.addresses().stream().allMatch(it -> isLive(it, members));
+    }
+
+    private static boolean isLive(Address address, List<Member> members) {
+        return members.stream()
+                .anyMatch(it -> it.id().address().equals(address) && it.status().isLive());
+    }
+}
