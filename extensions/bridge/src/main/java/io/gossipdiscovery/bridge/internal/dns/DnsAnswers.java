@@ -1,10 +1,12 @@
 package io.gossipdiscovery.bridge.internal.dns;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.internal.runtime.AllowedAddresses;
+import io.gossipdiscovery.bridge.internal.registry.InstanceQuota;
+import io.gossipdiscovery.bridge.internal.runtime.BackgroundResolver;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
 import io.gossipdiscovery.bridge.internal.runtime.CatalogCompleteness;
+import io.gossipdiscovery.bridge.internal.runtime.DnsCache;
 import io.gossipdiscovery.bridge.internal.runtime.RemoteInstances;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
@@ -31,6 +33,7 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -41,6 +44,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /** Builds the responses to DNS queries. Queries are never forwarded to another server. */
 public final class DnsAnswers {
@@ -88,14 +92,17 @@ public final class DnsAnswers {
     private final BooleanSupplier isReady;
     private final CatalogCompleteness completeness;
     private final DnsZone zone;
-    private final HostAddresses hosts;
+    private final BackgroundResolver resolver;
+
+    /** Answers need addresses, because a proxy that asks only the bridge cannot follow a CNAME. */
+    private final DnsCache hosts;
+
     private final Name domain;
     private final SOARecord soa;
 
     public DnsAnswers(BridgeContext context, BooleanSupplier isReady) {
-        hosts =
-                new HostAddresses(
-                        name -> AllowedAddresses.of(name, context.node().self().address()).get(0));
+        resolver = BackgroundResolver.forInstances(context.node());
+        hosts = new DnsCache(resolver, Duration.ofSeconds(5));
         this.context = context;
         this.isReady = isReady;
         completeness = new CatalogCompleteness(context.node());
@@ -127,13 +134,23 @@ public final class DnsAnswers {
                             for (String service : RemoteInstances.withUnlisted(catalog)) {
                                 all.addAll(node.route(service).instances());
                             }
-                            hosts.keep(all, System.nanoTime());
+                            lookUpNewHosts(all);
                         },
                         context.loop());
         return () -> {
             watcher.close();
-            hosts.close();
+            resolver.close();
         };
+    }
+
+    private void lookUpNewHosts(List<Instance> all) {
+        hosts.retain(all.stream().map(Instance::host).collect(Collectors.toSet()));
+        long now = System.nanoTime();
+        all.stream().filter(it -> !hosts.contains(it.host())).forEach(it -> resolve(it, now));
+    }
+
+    private List<InetAddress> resolve(Instance instance, long nowNanos) {
+        return hosts.get(instance.host(), () -> InstanceQuota.partyOf(instance), nowNanos);
     }
 
     /**
@@ -273,9 +290,9 @@ public final class DnsAnswers {
         Collections.shuffle(shuffled, ThreadLocalRandom.current());
         Set<InetSocketAddress> all = new LinkedHashSet<>();
         for (Instance instance : shuffled) {
-            InetAddress address = hosts.get(instance, now);
-            if (address != null) {
-                all.add(new InetSocketAddress(address, instance.port()));
+            List<InetAddress> known = resolve(instance, now);
+            if (!known.isEmpty()) {
+                all.add(new InetSocketAddress(known.get(0), instance.port()));
             }
         }
         return all;

@@ -14,9 +14,9 @@ import io.gossipdiscovery.bridge.internal.registry.ClusterRegistrations;
 import io.gossipdiscovery.bridge.internal.registry.DoubleRegistrationWarnings;
 import io.gossipdiscovery.bridge.internal.registry.EurekaField;
 import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
-import io.gossipdiscovery.bridge.internal.registry.HostNameCache;
 import io.gossipdiscovery.bridge.internal.registry.InstanceQuota;
 import io.gossipdiscovery.bridge.internal.registry.Registry;
+import io.gossipdiscovery.bridge.internal.runtime.BackgroundResolver;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
@@ -55,7 +55,7 @@ public final class EurekaApi implements RequestHandler {
     private final BridgeContext context;
     private final RunningNode node;
     private final ReadinessTracker readiness;
-    private final HostNameCache names;
+    private final BackgroundResolver resolver;
     private final Registry registry;
     private final EurekaResponseCache responses;
     private final DoubleRegistrationWarnings doubleRegistrations;
@@ -64,14 +64,14 @@ public final class EurekaApi implements RequestHandler {
         this.context = context;
         this.readiness = readiness;
         node = context.node();
-        names = new HostNameCache(node.self().address());
+        resolver = BackgroundResolver.forInstances(node);
         registry =
                 new Registry(
                         ClusterNode.of(node),
                         context.counters(),
                         new ServicePatterns(context.config().noProbe()),
                         System.nanoTime());
-        responses = new EurekaResponseCache(node, names);
+        responses = new EurekaResponseCache(node, resolver);
         doubleRegistrations = new DoubleRegistrationWarnings(node);
     }
 
@@ -84,7 +84,7 @@ public final class EurekaApi implements RequestHandler {
      */
     public Subscription start(AccessCheck access) {
         List<Subscription> parts = new ArrayList<>();
-        parts.add(names::close);
+        parts.add(resolver::close);
         parts.add(node.watch(node::catalog, any -> registry.catalogChanged(), context.loop()));
         parts.add(node.watch(node::catalog, responses::remember, context.loop()));
         parts.add(readiness.compareWithOtherBridges());

@@ -7,7 +7,8 @@ import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.registry.EurekaField;
 import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
-import io.gossipdiscovery.bridge.internal.registry.HostNameCache;
+import io.gossipdiscovery.bridge.internal.registry.InstanceQuota;
+import io.gossipdiscovery.bridge.internal.runtime.DnsCache;
 import io.gossipdiscovery.bridge.internal.runtime.RemoteInstances;
 import io.gossipdiscovery.bridge.internal.runtime.ServiceAliases;
 import io.gossipdiscovery.catalog.Catalog;
@@ -23,6 +24,7 @@ import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
 
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -55,7 +57,7 @@ final class EurekaResponseCache {
     private record Key(String kind, String name, EurekaResponseWriter format) {}
 
     private final GossipDiscovery node;
-    private final HostNameCache names;
+    private final DnsCache names;
     private final Router router = Router.create();
     private final Map<Key, Response> kept = new HashMap<>();
     private final Map<EurekaField, ServiceAliases> vips =
@@ -78,9 +80,9 @@ final class EurekaResponseCache {
      */
     private long edition = ThreadLocalRandom.current().nextLong();
 
-    EurekaResponseCache(GossipDiscovery node, HostNameCache names) {
+    EurekaResponseCache(GossipDiscovery node, DnsCache.Resolver resolver) {
         this.node = node;
-        this.names = names;
+        names = new DnsCache(resolver, Duration.ofMinutes(1));
         catalog = node.catalog();
     }
 
@@ -338,7 +340,12 @@ final class EurekaResponseCache {
         }
         // Resolve the host to an IP address, because some clients drop an instance whose ipAddr is
         // a host name.
-        InetAddress address = names.address(entry.instance().host());
-        return address == null ? it : it.with(EurekaField.IP, NetUtil.toAddressString(address));
+        Instance instance = entry.instance();
+        List<InetAddress> known =
+                names.get(
+                        instance.host(), () -> InstanceQuota.partyOf(instance), System.nanoTime());
+        return known.isEmpty()
+                ? it
+                : it.with(EurekaField.IP, NetUtil.toAddressString(known.get(0)));
     }
 }

@@ -3,6 +3,7 @@ package io.gossipdiscovery.bridge.internal.dns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.bridge.internal.dns.DnsAnswers.Transport;
+import io.gossipdiscovery.bridge.internal.registry.Nodes;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -158,8 +159,11 @@ class DnsAnswersTest {
         Message query = query("named.service.consul", Type.A);
         assertThat(ask(query).getRcode()).isEqualTo(Rcode.SERVFAIL);
 
-        HostAddressesTest.await(
-                () -> (answers.answer(query.toWire(), Transport.UDP)[3] & 15) == Rcode.NOERROR);
+        Nodes.await()
+                .until(
+                        () ->
+                                (answers.answer(query.toWire(), Transport.UDP)[3] & 15)
+                                        == Rcode.NOERROR);
 
         assertThat(data(ask(query), Section.ANSWER)).containsExactly("127.0.0.1");
     }

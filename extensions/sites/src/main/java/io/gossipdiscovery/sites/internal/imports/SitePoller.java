@@ -1,5 +1,6 @@
 package io.gossipdiscovery.sites.internal.imports;
 
+import io.gossipdiscovery.bridge.internal.runtime.DnsCache;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.sites.internal.link.InstanceGroups;
 import io.gossipdiscovery.sites.internal.link.LinkCipher;
@@ -15,8 +16,12 @@ import io.gossipdiscovery.sites.internal.link.PollResponse;
 
 import org.jspecify.annotations.Nullable;
 
+import java.net.InetAddress;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +48,12 @@ final class SitePoller {
 
     /** Minimum time between two connections to one address, while no poll succeeds. */
     private static final long RETRY_MILLIS = 500;
+
+    /** Minimum time between two lookups of a name. */
+    private static final Duration LOOK_UP_INTERVAL = Duration.ofSeconds(1);
+
+    /** Maximum number of IP addresses that are used for one host name. */
+    private static final int MAX_ADDRESSES = 16;
 
     /**
      * Minimum time between two connections to a remote link node that accepts connections but
@@ -88,7 +99,7 @@ final class SitePoller {
     private final List<String> services;
 
     private final Listener listener;
-    private final LinkAddresses targets;
+    private final DnsCache names;
     private final long session;
     private final List<Connection> open = new ArrayList<>();
 
@@ -123,7 +134,7 @@ final class SitePoller {
         this.services = services;
         session = context.random().nextLong();
         this.listener = listener;
-        targets = new LinkAddresses(context, keys.link().urls());
+        names = new DnsCache(context.network(), LOOK_UP_INTERVAL);
     }
 
     /** Starts polling if necessary, and times out the polls that make no progress. */
@@ -171,13 +182,13 @@ final class SitePoller {
     }
 
     private void pollNextAddress() {
-        List<Target> all = targets.all(context.scheduler().nanoTime());
+        List<Target> all = targets();
         triedMillis.keySet().retainAll(all);
-        if (targets.hasUnknownHost()) {
+        if (hasUnknownHost()) {
             listener.failed(PollFailure.UNKNOWN_HOST);
         }
         if (all.isEmpty()) {
-            after(targets.hasUnknownHost() ? RETRY_MILLIS : MIN_GAP_MILLIS, this::pollNextAddress);
+            after(hasUnknownHost() ? RETRY_MILLIS : MIN_GAP_MILLIS, this::pollNextAddress);
             return;
         }
         Target target = all.get(last == null ? 0 : (all.indexOf(last) + 1) % all.size());
@@ -192,6 +203,23 @@ final class SitePoller {
         }
     }
 
+    /** Returns the known addresses of the other site, in an order that does not depend on DNS. */
+    private List<Target> targets() {
+        long now = context.scheduler().nanoTime();
+        List<Target> all = new ArrayList<>();
+        for (URI url : keys.link().urls()) {
+            names.get(Target.hostOf(url), keys.link()::site, now).stream()
+                    .sorted(Comparator.comparing(InetAddress::getAddress, Arrays::compare))
+                    .limit(MAX_ADDRESSES)
+                    .forEach(it -> all.add(Target.of(url, it)));
+        }
+        return all.stream().distinct().toList();
+    }
+
+    private boolean hasUnknownHost() {
+        return keys.link().urls().stream().map(Target::hostOf).anyMatch(names::hasFailed);
+    }
+
     private boolean isSlow(Target target) {
         return number - answeredNumber >= SLOW_AFTER_POLLS
                 && open.stream().anyMatch(it -> it.target().equals(target) && it.isReady());
@@ -199,7 +227,7 @@ final class SitePoller {
 
     private void pollAgain(Connection connection, boolean mayWait) {
         kept = null;
-        if (!targets.all(context.scheduler().nanoTime()).contains(connection.target())) {
+        if (!targets().contains(connection.target())) {
             // The host name now resolves to other addresses, so stop using this one even if it
             // still answers.
             connection.close();

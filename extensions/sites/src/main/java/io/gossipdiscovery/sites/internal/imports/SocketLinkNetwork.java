@@ -1,6 +1,7 @@
 package io.gossipdiscovery.sites.internal.imports;
 
 import io.gossipdiscovery.bridge.internal.access.TlsFiles;
+import io.gossipdiscovery.bridge.internal.runtime.BackgroundResolver;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.sites.internal.link.LinkNetwork;
@@ -14,7 +15,6 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -22,16 +22,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 import javax.net.ssl.SSLException;
 
 /** Does the I/O of a link node with sockets and the JDK's resolver. */
 public final class SocketLinkNetwork implements LinkNetwork, AutoCloseable {
-    /**
-     * The size of each of the two thread pools, one for DNS lookups and one for probes. At most one
-     * lookup per URL and one probe per link run at a time.
-     */
+    /** The number of threads for probes. At most one probe per link runs at a time. */
     private static final int THREADS = 4;
 
     private final EventLoop loop;
@@ -43,7 +39,9 @@ public final class SocketLinkNetwork implements LinkNetwork, AutoCloseable {
     private final @Nullable SslContext tls;
 
     private final @Nullable TlsFiles mutualTls;
-    private final ExecutorService lookUps = threads("gossip-links-names");
+    private final BackgroundResolver resolver =
+            new BackgroundResolver(
+                    "gossip-links-names", name -> List.of(InetAddress.getAllByName(name)));
     private final ExecutorService probes = threads("gossip-links-probes");
 
     public SocketLinkNetwork(EventLoop loop, SiteSettings settings, @Nullable TlsFiles mutualTls) {
@@ -79,35 +77,20 @@ public final class SocketLinkNetwork implements LinkNetwork, AutoCloseable {
     }
 
     @Override
-    public void lookUp(String host, Consumer<List<InetAddress>> listener) {
-        run(lookUps, () -> addresses(host), listener);
-    }
-
-    private static List<InetAddress> addresses(String host) {
-        try {
-            return List.of(InetAddress.getAllByName(host));
-        } catch (UnknownHostException | RuntimeException e) {
-            return List.of();
-        }
+    public void lookUp(String party, String host, Consumer<List<InetAddress>> listener) {
+        resolver.lookUp(party, host, listener);
     }
 
     @Override
     public void probe(Instance instance, Consumer<TcpProbe.Result> listener) {
-        run(
-                probes,
-                () ->
-                        TcpProbe.of(
-                                instance.host(),
-                                instance.port(),
-                                instance.secure(),
-                                TcpProbe.USUAL_TIMEOUT),
-                listener);
-    }
-
-    private <T> void run(ExecutorService threads, Supplier<T> task, Consumer<T> listener) {
-        threads.execute(
+        probes.execute(
                 () -> {
-                    T result = task.get();
+                    TcpProbe.Result result =
+                            TcpProbe.of(
+                                    instance.host(),
+                                    instance.port(),
+                                    instance.secure(),
+                                    TcpProbe.USUAL_TIMEOUT);
                     try {
                         loop.execute(() -> listener.accept(result));
                     } catch (RejectedExecutionException e) {
@@ -125,7 +108,7 @@ public final class SocketLinkNetwork implements LinkNetwork, AutoCloseable {
 
     @Override
     public void close() {
-        lookUps.shutdownNow();
+        resolver.close();
         probes.shutdownNow();
     }
 }

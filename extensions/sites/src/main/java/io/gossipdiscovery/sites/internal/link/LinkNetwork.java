@@ -1,5 +1,6 @@
 package io.gossipdiscovery.sites.internal.link;
 
+import io.gossipdiscovery.bridge.internal.runtime.DnsCache;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Instance;
 
@@ -7,17 +8,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Consumer;
 
 /**
  * The network operations of a link node, as an interface so that tests can simulate them. No method
- * blocks, and all callbacks run on the link node's single thread.
+ * blocks, and all callbacks except those of lookups run on the link node's single thread.
  */
-public interface LinkNetwork {
-    /** Looks a host name up. The list is empty if that fails. */
-    void lookUp(String host, Consumer<List<InetAddress>> listener);
-
+public interface LinkNetwork extends DnsCache.Resolver {
     /** Tries a connection to the port of an instance. */
     void probe(Instance instance, Consumer<TcpProbe.Result> listener);
 
@@ -26,6 +23,13 @@ public interface LinkNetwork {
 
     /** A configured URL of a remote site, with one of the addresses to which its host resolves. */
     record Target(URI url, InetSocketAddress address) {
+        /** Returns the target at the port of the URL, or at the usual port of its scheme. */
+        public static Target of(URI url, InetAddress address) {
+            int usualPort = url.getScheme().equals("https") ? 443 : 80;
+            int port = url.getPort() > 0 ? url.getPort() : usualPort;
+            return new Target(url, new InetSocketAddress(address, port));
+        }
+
         public boolean isSecure() {
             return url.getScheme().equals("https");
         }
