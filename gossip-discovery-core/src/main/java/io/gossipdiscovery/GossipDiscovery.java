@@ -3,6 +3,7 @@ package io.gossipdiscovery;
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.HeldInstances;
+import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.config.StartFailedException;
 import io.gossipdiscovery.diagnostics.Diagnostics;
@@ -15,8 +16,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.model.Visibility;
-import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.routing.Router;
 
 import java.time.Duration;
 import java.util.Collection;
@@ -73,8 +72,8 @@ public interface GossipDiscovery extends AutoCloseable {
 
     /**
      * Returns the instances of a service to call now, and why the others are left out. This method
-     * is cheap enough to invoke for every request. To filter the instances, use a {@link Router} of
-     * your own.
+     * is cheap enough to invoke for every request. To filter the instances, use {@link
+     * Catalog#route(String, java.util.function.Predicate)}.
      *
      * @param service the name, in any case. If it is unknown, the route has no instances
      */

@@ -5,16 +5,15 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
  * The services of the cluster, as a node knows them at one moment. Immutable, and reading does no
  * I/O. Only this library implements this interface.
  *
- * <p>The catalog lists what exists. To learn which instances to call, use {@link
- * io.gossipdiscovery.GossipDiscovery#route}.
+ * <p>The catalog lists what exists. To learn which instances to call, use {@link #route}.
  *
  * @since 0.1.0
  */
@@ -25,8 +24,8 @@ public interface Catalog {
     long version();
 
     /**
-     * Returns the sorted names of the services that have live, {@linkplain #dead dead} or
-     * {@linkplain #remote remote} instances.
+     * Returns the sorted names of the services that have instances here, or {@linkplain #remote
+     * remote} ones.
      *
      * <p>A service that is imported from another site has the site as a suffix, as in {@code
      * orders--west}. If it is imported only for failover, it is listed just as {@code orders}.
@@ -35,9 +34,11 @@ public interface Catalog {
     List<String> services();
 
     /**
-     * Returns the instances of a service that run on live nodes, followed by those that nodes
-     * {@linkplain HeldInstances announce for other processes}, regardless of their status. The
-     * order is the same on all nodes. Later catalogs return the same list object until it changes.
+     * Returns all instances of a service, whatever their {@linkplain CatalogEntry#state state}.
+     * First come those that live nodes run, then those that they {@linkplain HeldInstances hold},
+     * in the same order on all nodes. Last come those that {@linkplain CatalogEntry#isAnnounced
+     * nobody announces any more}, but that may still run. Later catalogs return the same list
+     * object until it changes.
      *
      * <p>With several {@linkplain Site sites}, {@code orders--west} has the instances of {@code
      * orders} that are imported from the site {@code west}. A name that ends in the {@linkplain
@@ -48,31 +49,18 @@ public interface Catalog {
     List<CatalogEntry> all(String service);
 
     /**
-     * Returns the instances of a service whose nodes were declared dead. They may still answer
-     * calls, for example if a firewall blocks only the gossip port, so they are a last resort.
+     * Returns the instances of a service to call, and why the others are left out. This method is
+     * cheap enough to invoke for every request.
      *
-     * <p>The list has only instances that were {@code UP} and have a port. The catalog of a {@code
-     * NodeReader} has no dead instances.
-     *
-     * <p>Entries do not expire. An instance is removed when its port refuses a connection, or when
-     * the port does not reply although this node can reach others. It is also removed when a node
-     * is alive again at the dead node's address, or when a member announces an instance with the
-     * same host and port.
-     *
-     * @param service the service name, ignoring case. If it is unknown, the list is empty
+     * @param service the name, in any case. If it is unknown, the route has no instances
      */
-    @UnstableApi
-    List<CatalogEntry> dead(String service);
+    Route route(String service);
 
     /**
-     * Returns the results of this node's port checks. The node periodically connects to every
-     * instance that is suspect, dead or {@linkplain CatalogEntry#isOrphan no longer announced by
-     * any node}. If many checks fail at once, it assumes a fault in its own network and marks none
-     * of the instances as unreachable. An instance is missing from the map if its checks are
-     * inconclusive. Later catalogs return the same map object until it changes.
+     * Returns the route that a service has if only the instances that pass a filter can be called.
+     * It is computed on each call, so keep it while the {@link #version} stays the same.
      */
-    @UnstableApi
-    Map<Instance, PortStatus> portChecks();
+    Route route(String service, Predicate<Instance> filter);
 
     /**
      * Returns the instances of other sites to which a service fails over, with the sites in

@@ -4,8 +4,6 @@ import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.SiteLink;
 
@@ -13,33 +11,26 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * An instance in the catalog, and the state of its node. Immutable.
+ * An instance in the catalog, and what this node knows about it. Immutable.
  *
- * <p>Normally, {@code status} and {@code isFlapping} describe the node. There are two exceptions:
- *
- * <ul>
- *   <li>The node {@linkplain HeldInstances announces the instance on behalf of another process},
- *       such as a Eureka client, rather than one that runs {@linkplain Holding#BESIDE beside it on
- *       the same machine}. The status is then SUSPECT if the node has lost contact with that
- *       process, or if the node has been gone for some time.
- *   <li>The instance runs in another {@link Site}. The status is then SUSPECT if that site is not
- *       connected, or if {@linkplain #isOrphan no node announces the instance any more}.
- * </ul>
- *
- * @param node the node that runs the instance, or announces it on behalf of another process
- * @param status SUSPECT if that node is {@linkplain Member#isUnresponsive unresponsive}, DEAD if it
- *     is {@linkplain Catalog#dead dead}, otherwise ALIVE
- * @param isFlapping whether that node has failed and come back several times
+ * @param node the node that runs the instance or {@linkplain HeldInstances holds} it for another
+ *     process, or that did so last
  * @param instance the instance as that node has announced it
- * @param hold the details of an instance that is announced on behalf of another process, or empty
- *     if the node runs the instance itself
+ * @param state what this node concludes from the announcement, the state of that node, and its own
+ *     checks of the port
+ * @param isAnnounced whether a live member announces the instance. If none does, it stays in the
+ *     catalog until it is known to have ended
+ * @param isAnswering whether a recent check of the port suggests that the instance is running. Only
+ *     instances that nobody confirms are checked
+ * @param hold the details of a held instance, or empty if the node runs the instance itself
  * @since 0.1.0
  */
 public record CatalogEntry(
         NodeId node,
-        MemberStatus status,
-        boolean isFlapping,
         Instance instance,
+        InstanceState state,
+        boolean isAnnounced,
+        @UnstableApi boolean isAnswering,
         @UnstableApi Optional<Hold> hold) {
 
     /**
@@ -49,11 +40,9 @@ public record CatalogEntry(
      * @param holding what the announcing node knows about the process
      * @param claim a version number that increases with each change of the instance. It stays the
      *     same if another node takes over announcing the instance
-     * @param isOrphan whether no node announces the instance any more, because the node that did so
-     *     has died, left, restarted or lost contact with the process
      */
     @UnstableApi
-    public record Hold(Holding holding, long claim, boolean isOrphan) {
+    public record Hold(Holding holding, long claim) {
         /**
          * Validates the components.
          *
@@ -71,15 +60,9 @@ public record CatalogEntry(
     @UnstableApi
     public CatalogEntry {
         Objects.requireNonNull(node, "node");
-        Objects.requireNonNull(status, "status");
+        Objects.requireNonNull(state, "state");
         Objects.requireNonNull(instance, "instance");
         Objects.requireNonNull(hold, "hold");
-    }
-
-    /** Creates the entry for an instance that its node runs itself. */
-    @UnstableApi
-    public CatalogEntry(NodeId node, MemberStatus status, boolean isFlapping, Instance instance) {
-        this(node, status, isFlapping, instance, Optional.empty());
     }
 
     /**
@@ -89,15 +72,6 @@ public record CatalogEntry(
     @UnstableApi
     public boolean isHeld() {
         return hold.isPresent();
-    }
-
-    /**
-     * Returns whether the instance was {@linkplain HeldInstances announced on behalf of another
-     * process}, and no live node announces it any more. The process may still be running.
-     */
-    @UnstableApi
-    public boolean isOrphan() {
-        return hold.isPresent() && hold.get().isOrphan();
     }
 
     /** Returns the other {@link Site} in which the instance runs; empty if it runs in this one. */

@@ -19,9 +19,8 @@ import java.util.Optional;
  *
  * <ul>
  *   <li>If the holding node dies, leaves or restarts, the nodes that know the instance keep it as
- *       an {@linkplain CatalogEntry#isOrphan orphan}. After two minutes, an orphan gets calls only
- *       as a last resort. It is kept until a node holds or withdraws the instance, or until a check
- *       of its port shows that it has stopped.
+ *       {@linkplain InstanceState#UNCONFIRMED unconfirmed}, until a node holds or withdraws it, or
+ *       a check of its port shows that it has stopped.
  *   <li>Several nodes may hold the same instance, which is still listed only once. If one of them
  *       changes or withdraws the instance, the others drop their copies.
  *   <li>A held instance is not listed while any node itself runs an instance of that service with
@@ -52,16 +51,15 @@ public interface HeldInstances {
      * Stops announcing the instance from this node. The instance stays listed if another node
      * announces it too.
      *
-     * <p>An instance with which this node has lost contact may still be running, so it also stays
-     * listed, as an {@linkplain CatalogEntry#isOrphan orphan}. Contact counts as lost if the
-     * instance was announced as {@link Holding#UNREACHABLE}, or if its site is disconnected.
+     * <p>An instance that was announced as {@link Holding#UNREACHABLE} may still be running, so it
+     * stays listed as {@linkplain InstanceState#UNCONFIRMED unconfirmed}.
      */
     void release(Instance.Key key);
 
     /**
      * Removes an instance from the catalogs of all nodes, regardless of which nodes announce it.
-     * This also removes an {@linkplain CatalogEntry#isOrphan orphan}, which no node announces any
-     * more. The instance does not have to be in this node's own catalog.
+     * This also removes one that no node announces any more. The instance does not have to be in
+     * this node's own catalog.
      */
     void withdraw(Instance.Key key);
 

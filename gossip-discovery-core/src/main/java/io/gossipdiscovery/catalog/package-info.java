@@ -3,7 +3,7 @@
  *
  * <pre>{@code
  * for (CatalogEntry entry : node.catalog().all("orders")) {
- *     System.out.println(entry.instance().id() + " is " + entry.instance().status());
+ *     System.out.println(entry.instance().id() + " is " + entry.state());
  * }
  * }</pre>
  */

@@ -2,8 +2,6 @@ package io.gossipdiscovery.diagnostics;
 
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.Subscription;
-import io.gossipdiscovery.routing.Caller;
 
 import java.util.List;
 import java.util.Optional;
@@ -26,13 +24,6 @@ public interface Diagnostics {
      * node updates the list once a second, and logs when a problem begins and ends.
      */
     List<Problem> problems();
-
-    /**
-     * Registers a {@link Caller} so that {@link #problems} reports when most of its calls to the
-     * service fail. Closing the subscription unregisters it. The Spring Boot starter and the gRPC
-     * module register their callers automatically.
-     */
-    Subscription addCaller(String service, Caller<?> caller);
 
     /**
      * Adds a custom value, such as a library version, that the cluster page and {@code gossip

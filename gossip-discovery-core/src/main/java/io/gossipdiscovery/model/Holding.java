@@ -23,7 +23,8 @@ public enum Holding {
     ELSEWHERE,
 
     /**
-     * The process has missed its heartbeats, but its lease has not expired. It still gets calls.
+     * The process has missed its heartbeats, but its lease has not expired. It still gets calls,
+     * unless its port refuses connections.
      */
     OVERDUE,
 

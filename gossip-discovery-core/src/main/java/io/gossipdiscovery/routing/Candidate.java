@@ -6,11 +6,11 @@ import io.gossipdiscovery.model.SiteLink;
 import java.util.Objects;
 
 /**
- * An instance that a {@link Caller} may choose, together with its priority and other routing
+ * An instance that a load balancer may choose, together with its priority and other routing
  * attributes. Instances that must get no calls, such as those that are out of service, are not
  * candidates. Immutable.
  *
- * @param instance what a {@link Caller} returns if it picks this candidate
+ * @param instance what a load balancer returns if it picks this candidate
  * @param priority decides which candidates get calls first
  * @param rank orders the candidates within a priority. The lowest rank gets calls first
  * @param site the name of the instance's site if calling the instance means failing over to another
@@ -90,7 +90,7 @@ public record Candidate<T>(
 
     /**
      * Returns a copy with the given process identity. When this value changes, as after a restart,
-     * the {@link Caller} discards the instance's call statistics.
+     * the load balancer discards the instance's call statistics.
      */
     public Candidate<T> withProcess(Object process) {
         return new Candidate<>(
@@ -107,13 +107,5 @@ public record Candidate<T>(
     public Candidate<T> withInZone(boolean isInZone) {
         return new Candidate<>(
                 instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
-    }
-
-    /**
-     * Returns whether both candidates belong to the same priority level, so that they get equal
-     * shares of the calls while they are healthy.
-     */
-    boolean isOnLevelOf(Candidate<?> other) {
-        return priority == other.priority && rank == other.rank && site.equals(other.site);
     }
 }

@@ -4,7 +4,7 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.grpc.internal.GossipPolicyProvider;
 import io.gossipdiscovery.grpc.internal.InstanceSource;
-import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.model.Instance;
 import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannelBuilder;
@@ -12,6 +12,7 @@ import io.grpc.ManagedChannelBuilder;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 /**
  * Builds gRPC channels that find their servers through a node. Thread-safe.
@@ -34,8 +35,8 @@ public final class GossipChannels {
 
     /**
      * Returns a builder for a channel that balances its calls across the instances of a service,
-     * using a {@link io.gossipdiscovery.routing.Caller}. To choose another policy, call {@link
-     * ManagedChannelBuilder#defaultLoadBalancingPolicy} on the builder.
+     * using a {@link io.gossipdiscovery.internal.balancer.Caller}. To choose another policy, call
+     * {@link ManagedChannelBuilder#defaultLoadBalancingPolicy} on the builder.
      *
      * @param node the node that discovers the instances. After it is closed, the channel keeps the
      *     last known instances
@@ -44,21 +45,24 @@ public final class GossipChannels {
      */
     public static ManagedChannelBuilder<?> newBuilder(
             GossipDiscovery node, String target, ChannelCredentials credentials) {
-        return newBuilder(node, Router.create(), target, credentials);
+        return newBuilder(node, any -> true, target, credentials);
     }
 
     /**
      * Returns a builder like {@link #newBuilder(GossipDiscovery, String, ChannelCredentials)}, for
-     * a channel that calls only the instances which pass a router's filters.
+     * a channel that calls only the instances which pass a filter.
      *
-     * @param router selects the instances. It runs on the channel's offload executor after each
-     *     change of the catalog
+     * @param filter must depend on the instance only. It runs on the channel's offload executor
+     *     after each change of the catalog
      */
     public static ManagedChannelBuilder<?> newBuilder(
-            GossipDiscovery node, Router router, String target, ChannelCredentials credentials) {
+            GossipDiscovery node,
+            Predicate<Instance> filter,
+            String target,
+            ChannelCredentials credentials) {
         Optional<GossipDiscovery> running = Optional.of(node);
         ManagedChannelBuilder<?> builder = Grpc.newChannelBuilder(target, credentials);
-        new InstanceSource(service -> firstView(node), () -> running, router).addTo(builder);
+        new InstanceSource(service -> firstView(node), () -> running, filter).addTo(builder);
         return builder.defaultLoadBalancingPolicy(GossipPolicyProvider.policyFor(target));
     }
 

@@ -16,7 +16,6 @@ import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.SiteLink;
-import io.gossipdiscovery.routing.Router;
 import io.grpc.CallOptions;
 import io.grpc.ChannelCredentials;
 import io.grpc.ConnectivityState;
@@ -242,7 +241,7 @@ class GossipChannelsTest {
         awaitTurns(channel, "a");
 
         node.register(a.withStatus(InstanceStatus.OUT_OF_SERVICE));
-        awaitUnavailable(channel, "orders/a: it does not accept calls");
+        awaitUnavailable(channel, "orders/a: it is out of service");
 
         node.register(a);
         register("b");
@@ -294,8 +293,7 @@ class GossipChannelsTest {
         register("b");
         Predicate<Instance> filter =
                 it -> it.id().equals("b") || Integer.parseInt(it.version()) > 1;
-        Router router = Router.create().withFilter(filter);
-        ManagedChannel channel = build(GossipChannels.newBuilder(node, router, ORDERS, PLAIN));
+        ManagedChannel channel = build(GossipChannels.newBuilder(node, filter, ORDERS, PLAIN));
         awaitUnavailable(channel, "The lookup failed: java.lang.NumberFormatException");
 
         node.register(a.withVersion("1"));
@@ -404,8 +402,8 @@ class GossipChannelsTest {
 
     private WeakReference<Object> useAndCloseAChannel() throws InterruptedException {
         AtomicBoolean isWanted = new AtomicBoolean(true);
-        Router router = Router.create().withFilter(any -> isWanted.get());
-        ManagedChannel channel = GossipChannels.newBuilder(node, router, ORDERS, PLAIN).build();
+        ManagedChannel channel =
+                GossipChannels.newBuilder(node, any -> isWanted.get(), ORDERS, PLAIN).build();
         awaitTurns(channel, "a");
         assertThat(channel.shutdown().awaitTermination(60, TimeUnit.SECONDS)).isTrue();
         return new WeakReference<>(isWanted);

@@ -50,14 +50,11 @@ class PlainJavaTest {
     }
 
     @Test
-    void thisModuleUsesOnlyTheApiOfTheOthers() {
+    void thisModuleUsesNoInternalsOfTheStarterOrOfGrpc() {
         noClasses()
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage(
-                        "io.gossipdiscovery.internal..",
-                        "io.gossipdiscovery.spring.internal..",
-                        "io.grpc.internal..")
+                .resideInAnyPackage("io.gossipdiscovery.spring.internal..", "io.grpc.internal..")
                 .check(new ClassFileImporter().importUrl(location()));
     }
 

@@ -1,39 +1,73 @@
 package io.gossipdiscovery.internal.catalog;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.transport.TcpProbe;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.Announcements.Listing;
+import io.gossipdiscovery.internal.catalog.CheckedPorts.Verdict;
+import io.gossipdiscovery.internal.transport.TcpProbe.Result;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.SiteLink;
 
-import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
- * Maintains the catalog of one node. An instance may still be running after the node that announced
- * it has failed. It therefore stays in the catalog as a last resort until {@link PortChecks} shows
- * that it has stopped.
+ * Builds the catalog of one node. Members, the time and the results of port checks go in; immutable
+ * snapshots and the checks to run come out. Only the services that a change concerns are built
+ * again.
  *
- * <p>This class has no clock, does no I/O and is not thread-safe.
+ * <p>This class only passes data between its parts. It has no clock, does no I/O and is not
+ * thread-safe.
  */
 public final class CatalogKeeper {
-    /** How often to call {@link #advance} while the keeper is not {@linkplain #isIdle idle}. */
-    public static final Duration TICK = Duration.ofMillis(100);
+    private static final Listing NOTHING = new Listing(List.of(), Map.of());
 
+    private final Announcements announcements = new Announcements();
+    private final SiteLinks links = new SiteLinks();
+    private final UnconfirmedInstances unconfirmed = new UnconfirmedInstances(announcements, links);
+    private final CheckedPorts ports = new CheckedPorts();
     private final PortChecks checks = new PortChecks();
 
-    /**
-     * When this node noticed that another node, such as a bridge, had stopped and left instances or
-     * site links behind in the catalog. After {@link MemberCatalog#ORPHAN_TIME}, those instances
-     * are marked as suspect and the map entry is removed.
-     */
-    private final Map<MemberCatalog.HolderEnd, Long> endedNanos = new HashMap<>();
+    private final Map<String, Listing> listings = new HashMap<>();
 
-    private MemberCatalog catalog = MemberCatalog.EMPTY;
+    /** The instances of each service whose ports are checked. No list is empty. */
+    private final Map<String, List<Announcement>> checked = new TreeMap<>();
+
     private List<Member> members = List.of();
+    private List<Site> sites = List.of();
+    private long advancedNanos;
+    private CatalogSnapshot catalog = CatalogSnapshot.empty();
 
-    public MemberCatalog catalog() {
+    /** Returns the catalog of a node that knows these members, and nothing about their past. */
+    public static CatalogSnapshot catalogOf(List<Member> members) {
+        CatalogKeeper keeper = new CatalogKeeper();
+        keeper.update(members, 0);
+        return keeper.catalog;
+    }
+
+    public CatalogSnapshot catalog() {
         return catalog;
+    }
+
+    /** Returns the schedule of the port checks, to which load balancers are added. */
+    public PortChecks checks() {
+        return checks;
     }
 
     /**
@@ -41,65 +75,177 @@ public final class CatalogKeeper {
      * #advance} afterwards.
      */
     public void update(List<Member> latest, long nowNanos) {
-        MemberCatalog next = catalog.next(members, latest);
-        next.holderEndsSince(catalog).forEach(it -> endedNanos.put(it, nowNanos));
+        Set<String> services = new TreeSet<>(endStopped(nowNanos));
+        Map<Address, @Nullable Member> changes = changesFrom(members, latest);
         members = latest;
-        if (!checks.isEmpty() && next != catalog) {
-            next.arrivalsSince(catalog).forEach(checks::replacedBy);
+        changes.forEach(
+                (address, member) -> {
+                    links.replace(announcements.memberAt(address), member);
+                    services.addAll(announcements.replace(address, member));
+                });
+        services.addAll(unconfirmed.servicesFrom(changes.keySet()));
+        services.forEach(this::relist);
+        services.addAll(
+                unconfirmed.endReplaced(
+                        changes.values().stream().filter(Objects::nonNull).toList()));
+        publish(services);
+    }
+
+    /** Returns the members that differ by their addresses. A forgotten one is null. */
+    private static Map<Address, @Nullable Member> changesFrom(
+            List<Member> before, List<Member> after) {
+        Map<Address, @Nullable Member> changes = new LinkedHashMap<>();
+        for (int i = 0; i < Math.max(before.size(), after.size()); i++) {
+            // A Member object is replaced only when it changes.
+            Member was = i < before.size() ? before.get(i) : null;
+            Member is = i < after.size() ? after.get(i) : null;
+            if (was != is && was != null) {
+                changes.putIfAbsent(was.id().address(), null);
+            }
+            if (was != is && is != null) {
+                changes.put(is.id().address(), is);
+            }
         }
-        set(next, nowNanos);
+        return changes;
+    }
+
+    private void relist(String service) {
+        List<Announcement> before = listings.getOrDefault(service, NOTHING).listed();
+        Listing now = announcements.listing(service);
+        if (checked.containsKey(service)) {
+            Set<Target> known = new HashSet<>();
+            Stream.concat(before.stream(), unconfirmed.of(service).stream())
+                    .forEach(it -> known.add(Target.of(it.instance)));
+            now.listed().stream()
+                    .filter(
+                            it ->
+                                    it.instance.site().isEmpty()
+                                            && !known.contains(Target.of(it.instance)))
+                    .forEach(it -> ports.discreditOne(service));
+        }
+        unconfirmed.update(service, before, now);
+        listings.compute(
+                service,
+                (key, old) -> now.listed().isEmpty() && now.copies().isEmpty() ? null : now);
     }
 
     /**
-     * Applies the timeouts that have expired, and returns the port checks that should start now.
+     * Ends the instances whose time has come, and returns the port checks that should start now.
      */
     public List<PortChecks.Check> advance(long nowNanos) {
-        MemberCatalog next = catalog.without(checks.ended(nowNanos));
-        for (MemberCatalog.HolderEnd end : List.copyOf(endedNanos.keySet())) {
-            if (nowNanos - endedNanos.getOrDefault(end, nowNanos)
-                    >= MemberCatalog.ORPHAN_TIME.toNanos()) {
-                endedNanos.remove(end);
-                next = next.afterOrphanTime(end, members);
-            }
+        Set<String> services = new HashSet<>(endStopped(nowNanos));
+        services.addAll(ports.takeChanges());
+        if (!services.isEmpty()) {
+            publish(services);
         }
-        if (next != catalog) {
-            set(next, nowNanos);
-        }
-        return checks.start(nowNanos);
+        return checks.start(ports.open(), ports.isEmpty() ? 0 : peers(), nowNanos);
     }
 
-    /** Records the result of a port check. */
-    public void checked(PortChecks.Check check, TcpProbe.Result result, long nowNanos) {
-        if (checks.end(check, result, nowNanos)) {
-            MemberCatalog next = catalog.without(checks.ended(nowNanos));
-            if (next == catalog) {
-                catalog = catalog.withPortChecks(checks.verdicts());
-            } else {
-                set(next, nowNanos);
-            }
+    /** Returns in how many nanoseconds to call {@link #advance} again, if anything is pending. */
+    public OptionalLong waitNanos() {
+        return checks.isIdle() && unconfirmed.isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(checks.waitNanos());
+    }
+
+    /** Records the result of a check. Call {@link #advance} afterwards. */
+    public void checked(PortChecks.InstanceCheck check, Result result, long nowNanos) {
+        boolean isFresh = checks.end(check, result == Result.ACCEPTED || result == Result.STALLED);
+        // A timeout says nothing about the port if this process was paused meanwhile.
+        boolean wasPaused = nowNanos - check.startNanos() > 2 * PortChecks.TIMEOUT.toNanos();
+        Result evidence = result == Result.NO_REPLY && wasPaused ? Result.LOCAL_ERROR : result;
+        ports.checked(Target.of(check.instance()), evidence, isFresh, nowNanos);
+    }
+
+    private Set<String> endStopped(long nowNanos) {
+        long elapsedNanos = nowNanos - advancedNanos;
+        advancedNanos = nowNanos;
+        return unconfirmed.isEmpty()
+                ? Set.of()
+                : unconfirmed.endStopped(ports.closed(nowNanos), peers() > 0 ? elapsedNanos : 0);
+    }
+
+    private void publish(Set<String> changed) {
+        Set<String> services = new TreeSet<>(changed);
+        List<Site> latest = links.sites(unconfirmed.sitesByNode());
+        if (!statesOf(latest).equals(statesOf(sites))) {
+            services.addAll(listings.keySet());
+            services.addAll(catalog.keys());
         }
+        sites = latest;
+        Map<String, SiteLink.State> states = new HashMap<>();
+        statesOf(sites).forEach(it -> states.put(it.getKey(), it.getValue()));
+
+        for (String service : services) {
+            List<Announcement> inDoubt = new ArrayList<>(unconfirmed.of(service));
+            listings.getOrDefault(service, NOTHING).listed().stream()
+                    .filter(it -> isInDoubt(it, states))
+                    .forEach(inDoubt::add);
+            inDoubt.removeIf(it -> !it.instance.canBeProbed());
+            checked.compute(service, (key, old) -> inDoubt.isEmpty() ? null : inDoubt);
+        }
+        ports.update(checked.values(), checked.isEmpty() ? 0 : contacts());
+        services.addAll(ports.takeChanges());
+
+        Map<String, CatalogSnapshot.Service> next = new HashMap<>();
+        services.forEach(it -> next.put(it, service(it, states)));
+        catalog = catalog.with(next, sites);
+    }
+
+    private static List<Map.Entry<String, SiteLink.State>> statesOf(List<Site> sites) {
+        return sites.stream().map(it -> Map.entry(it.name(), it.state())).toList();
     }
 
     /**
-     * Returns whether no port checks or timeouts are pending, so that {@link #advance} need not be
-     * called until the members change.
+     * Returns whether an instance could get calls, although its member cannot confirm that it runs.
      */
-    public boolean isIdle() {
-        return checks.isEmpty() && endedNanos.isEmpty();
+    private static boolean isInDoubt(Announcement it, Map<String, SiteLink.State> sites) {
+        InstanceState state = Router.stateOf(it, true, isLinked(it, sites), Verdict.UNKNOWN);
+        return state.mayHaveStopped() || state == InstanceState.OVERDUE;
     }
 
-    private void set(MemberCatalog next, long nowNanos) {
-        List<CatalogEntry> doubtful = next.doubtful();
-        int peers = doubtful.isEmpty() ? 0 : replyingPeers();
-        checks.update(doubtful, peers, nowNanos);
-        catalog = next.withPortChecks(checks.verdicts());
+    private static boolean isLinked(Announcement it, Map<String, SiteLink.State> sites) {
+        return it.instance.site().isPresent()
+                && sites.get(it.instance.site().get()) == SiteLink.State.LINKED;
     }
 
-    private int replyingPeers() {
+    private CatalogSnapshot.Service service(String name, Map<String, SiteLink.State> sites) {
+        Listing listing = listings.getOrDefault(name, NOTHING);
+        List<CatalogEntry> entries = new ArrayList<>();
+        for (Announcement it : listing.listed()) {
+            entries.add(entry(it, true, sites));
+        }
+        unconfirmed.of(name).forEach(it -> entries.add(entry(it, false, sites)));
+        return new CatalogSnapshot.Service(entries, listing.copies());
+    }
+
+    private CatalogEntry entry(
+            Announcement it, boolean isAnnounced, Map<String, SiteLink.State> sites) {
+        boolean isChecked = (!isAnnounced || isInDoubt(it, sites)) && it.instance.canBeProbed();
+        Verdict port = isChecked ? ports.verdict(Target.of(it.instance)) : Verdict.UNKNOWN;
+        InstanceState state = Router.stateOf(it, isAnnounced, isLinked(it, sites), port);
+        return it.entry(state, isAnnounced, port == Verdict.ANSWERING);
+    }
+
+    private int peers() {
         return (int)
                 members.stream()
                         .skip(1)
                         .filter(it -> it.status().isLive() && !it.isUnresponsive())
                         .count();
+    }
+
+    /** A client whose heartbeats reach a bridge shows that the network works, as a peer does. */
+    private int contacts() {
+        boolean hasClient =
+                members.stream()
+                        .limit(1)
+                        .flatMap(it -> it.held().stream())
+                        .anyMatch(
+                                it ->
+                                        it.holding() == Holding.ELSEWHERE
+                                                && !it.isWithdrawn()
+                                                && it.instance().site().isEmpty());
+        return peers() + (hasClient ? 1 : 0);
     }
 }

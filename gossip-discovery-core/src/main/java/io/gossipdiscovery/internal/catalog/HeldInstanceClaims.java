@@ -8,6 +8,7 @@ import io.gossipdiscovery.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,9 @@ import java.util.function.ToIntFunction;
  * methods return whether anything changed. This class has no clock and is not thread-safe.
  */
 public final class HeldInstanceClaims {
+    /** How long a withdrawal is announced. By then it has reached every connected node. */
+    public static final Duration WITHDRAWAL_TIME = Duration.ofMinutes(2);
+
     private final ToIntFunction<HeldInstance> size;
     private final SortedMap<Instance.Key, HeldInstance> byKey = new TreeMap<>(HeldInstance.ORDER);
 
@@ -52,7 +56,7 @@ public final class HeldInstanceClaims {
      * Returns the instance that this node announces under the key, or empty if there is none, it
      * has been withdrawn, or another node has changed it.
      */
-    public Optional<Instance> get(Instance.Key key, MemberCatalog catalog, NodeId self) {
+    public Optional<Instance> get(Instance.Key key, CatalogSnapshot catalog, NodeId self) {
         return Optional.ofNullable(byKey.get(key))
                 .filter(it -> !it.isWithdrawn() && !isOutdated(it, catalog, self))
                 .map(HeldInstance::instance);
@@ -64,7 +68,7 @@ public final class HeldInstanceClaims {
      *
      * @throws IllegalArgumentException if this node would announce too many instances or bytes
      */
-    public boolean hold(Instance instance, Holding holding, MemberCatalog catalog, NodeId self) {
+    public boolean hold(Instance instance, Holding holding, CatalogSnapshot catalog, NodeId self) {
         HeldInstance mine = byKey.get(instance.key());
         HeldInstance theirs = catalog.heldByOthers(instance.key(), self);
         long claim = Math.max(neededClaim(instance, mine), neededClaim(instance, theirs));
@@ -122,7 +126,7 @@ public final class HeldInstanceClaims {
      * Marks the instance as withdrawn, which removes it from the catalogs of all nodes. This works
      * even if this node does not know the instance. Returns whether anything changed.
      */
-    public boolean withdraw(Instance.Key key, MemberCatalog catalog, NodeId self, long nowNanos) {
+    public boolean withdraw(Instance.Key key, CatalogSnapshot catalog, NodeId self, long nowNanos) {
         HeldInstance best = byKey.get(key);
         HeldInstance theirs = catalog.heldByOthers(key, self);
         if (best == null
@@ -155,7 +159,7 @@ public final class HeldInstanceClaims {
      * node has published a higher version number for the same instance. Returns whether any was
      * dropped.
      */
-    public boolean dropOutdated(MemberCatalog catalog, NodeId self) {
+    public boolean dropOutdated(CatalogSnapshot catalog, NodeId self) {
         boolean isChanged = false;
         for (HeldInstance mine : announced()) {
             if (isOutdated(mine, catalog, self)) {
@@ -165,22 +169,16 @@ public final class HeldInstanceClaims {
         return isChanged;
     }
 
-    private static boolean isOutdated(HeldInstance mine, MemberCatalog catalog, NodeId self) {
+    private static boolean isOutdated(HeldInstance mine, CatalogSnapshot catalog, NodeId self) {
         HeldInstance theirs = catalog.heldByOthers(mine.key(), self);
         return theirs != null && theirs.claim() > mine.claim();
     }
 
-    /**
-     * Removes the tombstones of withdrawn instances once they are old enough to have reached every
-     * connected node.
-     */
+    /** Ends the withdrawals that are older than {@link #WITHDRAWAL_TIME}. */
     public boolean expire(long nowNanos) {
         List<Instance.Key> old =
                 withdrawnNanos.entrySet().stream()
-                        .takeWhile(
-                                it ->
-                                        nowNanos - it.getValue()
-                                                >= MemberCatalog.ORPHAN_TIME.toNanos())
+                        .takeWhile(it -> nowNanos - it.getValue() >= WITHDRAWAL_TIME.toNanos())
                         .map(Map.Entry::getKey)
                         .toList();
         old.forEach(this::remove);

@@ -1,4 +1,8 @@
-/** Builds the catalog from the members. */
+/**
+ * Turns what the members announce into the catalog. Start reading at {@code CatalogKeeper}. {@code
+ * UnconfirmedInstances} decides when an instance has gone, and {@code Router} whether it gets
+ * calls.
+ */
 @NullMarked
 package io.gossipdiscovery.internal.catalog;
 

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.client;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.EndedInstance;
@@ -141,7 +141,7 @@ public final class NodeClient {
         boolean isReasonKnown = false;
         for (Address seed : seeds.resolve()) {
             try {
-                return MemberCatalog.of(membersOfSeed(seed));
+                return CatalogKeeper.catalogOf(membersOfSeed(seed));
             } catch (VersionConflictException | WrongKeyException e) {
                 failure = e;
                 isReasonKnown = true;

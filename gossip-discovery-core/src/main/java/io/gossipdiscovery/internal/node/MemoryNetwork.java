@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.TcpProbe;
@@ -50,8 +50,8 @@ public final class MemoryNetwork implements NodeStarter {
         }
 
         @Override
-        public TcpProbe.Result probe(CatalogEntry entry, Duration timeout) {
-            return entry.isHeld() || at(entry.node().address()).isPresent()
+        public TcpProbe.Result probe(PortChecks.InstanceCheck check, Duration timeout) {
+            return check.node().map(it -> at(it.address()).isPresent()).orElse(true)
                     ? TcpProbe.Result.ACCEPTED
                     : TcpProbe.Result.REFUSED;
         }

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.SocketTransport;
 import io.gossipdiscovery.internal.transport.TcpLimits;
@@ -32,8 +32,8 @@ public interface Network {
      * Checks whether an instance is running by opening a TCP connection to its port. This method
      * blocks.
      */
-    default TcpProbe.Result probe(CatalogEntry entry, Duration timeout) {
-        Instance it = entry.instance();
+    default TcpProbe.Result probe(PortChecks.InstanceCheck check, Duration timeout) {
+        Instance it = check.instance();
         return TcpProbe.ofProgram(it.host(), it.port(), it.secure(), timeout);
     }
 

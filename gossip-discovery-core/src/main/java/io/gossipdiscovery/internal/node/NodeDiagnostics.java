@@ -4,6 +4,7 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.EncryptionStatus;
 import io.gossipdiscovery.internal.report.EndedInstance;
@@ -19,7 +20,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
-import io.gossipdiscovery.routing.Caller;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -47,9 +47,23 @@ public final class NodeDiagnostics implements Diagnostics {
         return node.problems().problems();
     }
 
-    @Override
-    public Subscription addCaller(String service, Caller<?> caller) {
-        return node.problems().tracker().addCaller(service, caller);
+    /**
+     * Adds a load balancer until the subscription is closed. The node then runs its port checks,
+     * and {@link #problems} reports when most of its calls fail.
+     */
+    public Subscription add(PortChecks.Balancer balancer) {
+        Subscription problems =
+                node.problems().tracker().addCaller(balancer.service(), balancer.caller());
+        Subscription checks = node.view().add(balancer);
+        return () -> {
+            problems.close();
+            checks.close();
+        };
+    }
+
+    /** Tells the node that a load balancer has asked for a port check. Does not block. */
+    public void startChecksSoon() {
+        node.view().startChecksSoon();
     }
 
     /**

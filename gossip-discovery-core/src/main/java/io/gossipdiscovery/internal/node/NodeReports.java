@@ -1,7 +1,8 @@
 package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.catalog.CatalogKeeper;
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.report.SettingsComparison;
 import io.gossipdiscovery.internal.report.history.HistoryFormatter;
 import io.gossipdiscovery.internal.report.history.SettingsReportFormat;
@@ -20,13 +21,13 @@ import java.util.Set;
  */
 public final class NodeReports {
     /** A catalog without services. */
-    public static final Catalog EMPTY_CATALOG = MemberCatalog.EMPTY;
+    public static final Catalog EMPTY_CATALOG = CatalogSnapshot.empty();
 
     private NodeReports() {}
 
     /** Returns the catalog that a node with these members would have. */
     public static Catalog catalogOf(List<Member> members) {
-        return MemberCatalog.of(members);
+        return CatalogKeeper.catalogOf(members);
     }
 
     /**

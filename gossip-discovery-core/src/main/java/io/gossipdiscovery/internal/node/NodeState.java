@@ -2,7 +2,7 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
-import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -39,16 +41,16 @@ public final class NodeState implements SwimListener {
     private final AtomicLong changes = new AtomicLong();
     private volatile NodeId self;
     private volatile List<Member> members = List.of();
-    private volatile MemberCatalog catalog = MemberCatalog.EMPTY;
+    private volatile CatalogSnapshot catalog = CatalogSnapshot.empty();
 
     /** Builds the catalog. This field and the next two are guarded by this object's lock. */
     private final CatalogKeeper keeper = new CatalogKeeper();
 
     private List<Instance> registered = List.of();
-    private boolean isTicking;
+    private Future<?> nextAdvance = CompletableFuture.completedFuture(null);
     private final Network network;
     private final Executor checks;
-    private volatile BiConsumer<MemberCatalog, MemberCatalog> recorder = (before, after) -> {};
+    private volatile BiConsumer<CatalogSnapshot, CatalogSnapshot> recorder = (before, after) -> {};
     private volatile int peers;
     private volatile int localHealth;
     private volatile boolean isIsolated;
@@ -69,7 +71,7 @@ public final class NodeState implements SwimListener {
      * Sets the listener that is called with the old and the new catalog on each update. The
      * listener must not block.
      */
-    void recordWith(BiConsumer<MemberCatalog, MemberCatalog> recorder) {
+    void recordWith(BiConsumer<CatalogSnapshot, CatalogSnapshot> recorder) {
         this.recorder = recorder;
     }
 
@@ -154,53 +156,81 @@ public final class NodeState implements SwimListener {
         advance();
     }
 
-    /**
-     * Starts the port checks that are due, and schedules the next run if the {@link CatalogKeeper}
-     * has more work pending.
-     */
+    /** Checks the ports that a load balancer asks for, until the subscription is closed. */
+    synchronized Subscription add(PortChecks.Balancer balancer) {
+        keeper.checks().add(balancer);
+        return () -> {
+            synchronized (this) {
+                keeper.checks().remove(balancer);
+            }
+        };
+    }
+
+    void startChecksSoon() {
+        background.execute(this::tick);
+    }
+
+    /** Starts the port checks that are due, and schedules the next run if anything is pending. */
     private void advance() {
         keeper.advance(System.nanoTime()).forEach(it -> checks.execute(() -> check(it)));
         copyCatalog();
-        if (!isTicking && !keeper.isIdle()) {
-            background.schedule(this::tick, CatalogKeeper.TICK.toNanos(), TimeUnit.NANOSECONDS);
-            isTicking = true;
-        }
+        nextAdvance.cancel(false);
+        keeper.waitNanos()
+                .ifPresent(
+                        it ->
+                                nextAdvance =
+                                        background.schedule(this::tick, it, TimeUnit.NANOSECONDS));
     }
 
     private synchronized void tick() {
-        isTicking = false;
-        MemberCatalog before = catalog;
+        CatalogSnapshot before = catalog;
         advance();
         changedUnless(before);
     }
 
     private void check(PortChecks.Check check) {
-        TcpProbe.Result result = TcpProbe.Result.LOCAL_ERROR;
-        try {
-            result = network.probe(check.entry(), PortChecks.TIMEOUT);
-        } finally {
-            checked(check, result);
+        if (check instanceof PortChecks.BalancerCheck it) {
+            check(it);
+        } else {
+            check((PortChecks.InstanceCheck) check);
         }
     }
 
-    private synchronized void checked(PortChecks.Check check, TcpProbe.Result result) {
-        MemberCatalog before = catalog;
-        keeper.checked(check, result, System.nanoTime());
-        copyCatalog();
-        changedUnless(before);
+    private void check(PortChecks.InstanceCheck check) {
+        TcpProbe.Result result = TcpProbe.Result.LOCAL_ERROR;
+        try {
+            result = network.probe(check, PortChecks.TIMEOUT);
+        } finally {
+            synchronized (this) {
+                keeper.checked(check, result, System.nanoTime());
+                tick();
+            }
+        }
+    }
+
+    private void check(PortChecks.BalancerCheck check) {
+        boolean wasAccepted = false;
+        try {
+            wasAccepted = check.balancer().check().test(check.request());
+        } finally {
+            synchronized (this) {
+                keeper.checks().end(check, wasAccepted);
+                tick();
+            }
+        }
     }
 
     private void copyCatalog() {
-        MemberCatalog before = catalog;
+        CatalogSnapshot before = catalog;
         catalog = keeper.catalog();
         recorder.accept(before, catalog);
     }
 
-    MemberCatalog currentCatalog() {
+    CatalogSnapshot currentCatalog() {
         return catalog;
     }
 
-    private void changedUnless(MemberCatalog same) {
+    private void changedUnless(CatalogSnapshot same) {
         if (catalog != same) {
             changed();
         }

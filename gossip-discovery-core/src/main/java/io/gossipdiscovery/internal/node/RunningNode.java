@@ -3,6 +3,7 @@ package io.gossipdiscovery.internal.node;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.HeldInstances;
+import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
@@ -14,8 +15,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.model.Visibility;
-import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.routing.Router;
 
 import java.time.Duration;
 import java.util.Collection;
@@ -33,7 +32,6 @@ import java.util.function.Supplier;
 public final class RunningNode implements GossipDiscovery {
     private final Node node;
     private final NodeDiagnostics diagnostics;
-    private final Router router = Router.create();
 
     private RunningNode(Node node, Seeds seeds) {
         this.node = node;
@@ -86,7 +84,7 @@ public final class RunningNode implements GossipDiscovery {
 
     @Override
     public Route route(String service) {
-        return router.route(catalog(), service);
+        return catalog().route(service);
     }
 
     @Override

@@ -81,7 +81,9 @@ public record MonitoredInstance(
         for (String service : catalog.services()) {
             for (CatalogEntry it : catalog.all(service)) {
                 if (it.isHeld() && it.site().isEmpty()) {
-                    all.add(new MonitoredInstance(it.node(), it.instance(), it.status(), true));
+                    MemberStatus status =
+                            it.state().mayHaveStopped() ? MemberStatus.SUSPECT : MemberStatus.ALIVE;
+                    all.add(new MonitoredInstance(it.node(), it.instance(), status, true));
                 }
             }
         }

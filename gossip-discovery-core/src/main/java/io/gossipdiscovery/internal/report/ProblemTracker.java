@@ -2,19 +2,18 @@ package io.gossipdiscovery.internal.report;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.Subscription;
-import io.gossipdiscovery.routing.Caller;
-import io.gossipdiscovery.routing.Router;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,7 +48,6 @@ public final class ProblemTracker {
                     .thenComparing(Problem::kind)
                     .thenComparing(Problem::subject);
 
-    private final Router router = Router.create();
     private final List<Called> callers = new CopyOnWriteArrayList<>();
     private final Map<Key, Tracked> tracked = new HashMap<>();
     private long updatedNanos;
@@ -167,7 +165,7 @@ public final class ProblemTracker {
                 name,
                 true,
                 "Most calls to " + name + " fail.",
-                router.route(catalog, service).entries().isEmpty()
+                catalog.route(service).entries().isEmpty()
                         ? "This node knows no instance of it that accepts calls."
                         : "They end with a server error, a timeout or a failed connection.");
     }
@@ -180,28 +178,18 @@ public final class ProblemTracker {
     private boolean hasOnlyLastResorts(Catalog catalog, String service) {
         // One healthy instance settles the question. Routing every service after each change
         // would slow down the start of a large cluster.
-        if (catalog.all(service).stream().anyMatch(ProblemTracker::isHealthy)) {
+        if (catalog.all(service).stream()
+                .anyMatch(it -> it.state() == InstanceState.UP && it.instance().port() != 0)) {
             return false;
         }
-        List<CatalogEntry> called = router.route(catalog, service).entries();
+        List<CatalogEntry> called = catalog.route(service).entries();
         return !called.isEmpty()
-                && called.stream().allMatch(ProblemTracker::mayHaveStopped)
+                && called.stream().allMatch(it -> it.state().mayHaveStopped())
                 && called.stream()
                         .anyMatch(
                                 it ->
                                         it.site().isEmpty()
                                                 || ServiceName.parse(service).site().isEmpty());
-    }
-
-    private static boolean isHealthy(CatalogEntry entry) {
-        return !mayHaveStopped(entry)
-                && entry.isUp()
-                && !entry.isFlapping()
-                && entry.instance().port() != 0;
-    }
-
-    private static boolean mayHaveStopped(CatalogEntry entry) {
-        return entry.status() != MemberStatus.ALIVE || entry.isOrphan();
     }
 
     private static Problem lastResort(String service, boolean isCalled) {
@@ -226,7 +214,7 @@ public final class ProblemTracker {
         }
         boolean isCalled =
                 active.stream()
-                        .flatMap(service -> router.route(catalog, service).entries().stream())
+                        .flatMap(service -> catalog.route(service).entries().stream())
                         .anyMatch(it -> it.site().equals(Optional.of(site.name())));
         String state = isLinked ? "not fully usable" : site.state().name().toLowerCase(Locale.ROOT);
         return Optional.of(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -26,7 +27,8 @@ import java.util.stream.IntStream;
 class CatalogTest {
     private final Map<NodeId, Member> members = new HashMap<>();
     private List<Member> listed = List.of();
-    private MemberCatalog catalog = MemberCatalog.EMPTY;
+    private final CatalogKeeper keeper = new CatalogKeeper();
+    private CatalogSnapshot catalog = CatalogSnapshot.empty();
 
     @Test
     void theVersionChangesExactlyWhenTheContentDoes() {
@@ -76,6 +78,7 @@ class CatalogTest {
 
             for (String service : services) {
                 assertThat(catalog.all(service))
+                        .filteredOn(CatalogEntry::isAnnounced)
                         .isEqualTo(
                                 listed.stream()
                                         .filter(Member::isVisible)
@@ -87,9 +90,17 @@ class CatalogTest {
                                                                         instance ->
                                                                                 new CatalogEntry(
                                                                                         it.id(),
-                                                                                        it.status(),
+                                                                                        instance,
+                                                                                        it
+                                                                                                        .isUnresponsive()
+                                                                                                ? InstanceState
+                                                                                                        .SUSPECT
+                                                                                                : InstanceState
+                                                                                                        .UP,
+                                                                                        true,
                                                                                         false,
-                                                                                        instance)))
+                                                                                        Optional
+                                                                                                .empty())))
                                         .filter(it -> it.instance().service().equals(service))
                                         .toList());
             }
@@ -119,10 +130,9 @@ class CatalogTest {
         change(null, alive);
         change(alive, dead);
 
-        assertThat(catalog.dead("orders"))
-                .extracting(it -> it.instance().id())
-                .containsExactly("i1");
-        assertThat(catalog.all("orders")).isEmpty();
+        assertThat(catalog.all("orders"))
+                .extracting(it -> it.instance().id() + " " + it.state())
+                .containsExactly("i1 DEAD");
         assertThat(catalog.services()).containsExactly("cart", "orders");
         change(dead, new Member(dead.id(), MemberStatus.LEFT, 1, dead.metadata()));
         assertThat(catalog.services()).containsExactly("cart");
@@ -167,7 +177,8 @@ class CatalogTest {
             members.put(after.id(), after);
         }
         List<Member> latest = List.copyOf(members.values());
-        catalog = catalog.next(listed, latest);
+        keeper.update(latest, 0);
+        catalog = keeper.catalog();
         listed = latest;
     }
 

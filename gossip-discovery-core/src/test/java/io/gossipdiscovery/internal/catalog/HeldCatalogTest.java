@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
@@ -18,11 +22,7 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-import io.gossipdiscovery.routing.Caller;
 import io.gossipdiscovery.routing.Candidate;
-import io.gossipdiscovery.routing.ConnectionFailure;
-import io.gossipdiscovery.routing.Router;
-import io.gossipdiscovery.routing.Target;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 
 class HeldCatalogTest {
@@ -47,7 +46,8 @@ class HeldCatalogTest {
 
     private final Map<Object, Member> members = new LinkedHashMap<>();
     private final HeldInstanceClaims claims = new HeldInstanceClaims(MetadataCodec::size);
-    private MemberCatalog catalog = MemberCatalog.EMPTY;
+    private final CatalogKeeper keeper = new CatalogKeeper();
+    private CatalogSnapshot catalog = CatalogSnapshot.empty();
 
     @Test
     void twoCopiesAreListedOnceAndTheHigherClaimWins() {
@@ -72,7 +72,7 @@ class HeldCatalogTest {
                 earlier.add(randomHolder(TestNode.nodeId(node, 1), random));
                 last.add(randomHolder(TestNode.nodeId(node, 1), random));
             }
-            List<CatalogEntry> expected = MemberCatalog.of(last).all("db");
+            List<CatalogEntry> expected = CatalogKeeper.catalogOf(last).all("db");
             Collections.shuffle(earlier, random);
             Collections.shuffle(last, random);
             earlier.forEach(this::set);
@@ -99,7 +99,8 @@ class HeldCatalogTest {
         set(holder(B).withMetadata(new NodeMetadata(1, new TreeMap<>(), List.of(DB))));
 
         assertThat(catalog.all("db"))
-                .containsExactly(new CatalogEntry(B, MemberStatus.ALIVE, false, DB));
+                .singleElement()
+                .matches(it -> it.node().equals(B) && !it.isHeld());
     }
 
     @Test
@@ -115,17 +116,15 @@ class HeldCatalogTest {
 
     @ParameterizedTest
     @EnumSource(names = {"DEAD", "LEFT"})
-    void instancesOutliveTheirHolderAndLaterBecomeALastResort(MemberStatus end) {
-        MemberCatalog before = set(holder(A, copy(DB, 1)));
+    void instancesOutliveTheirHolderAsALastResort(MemberStatus end) {
+        CatalogSnapshot before = set(holder(A, copy(DB, 1)));
         set(with(holder(A, copy(DB, 1)), end));
-        assertThat(Router.create().route(catalog, "db").isFallback()).isFalse();
-        assertThat(catalog.all("db")).singleElement().matches(CatalogEntry::isOrphan);
-
-        MemberCatalog later =
-                catalog.afterOrphanTime(catalog.holderEndsSince(before).get(0), List.of());
-
-        assertThat(Router.create().route(later, "db").isFallback()).isTrue();
-        assertThat(later.heldMissingIn(later.without(Set.copyOf(later.all("db"))))).hasSize(1);
+        assertThat(catalog.route("db").isFallback()).isTrue();
+        assertThat(catalog.all("db"))
+                .extracting(CatalogEntry::state)
+                .containsExactly(InstanceState.UNCONFIRMED);
+        assertThat(before.heldMissingIn(catalog)).isEmpty();
+        assertThat(catalog.heldMissingIn(set(holder(B, withdrawal(2))))).hasSize(1);
     }
 
     @Test
@@ -139,11 +138,11 @@ class HeldCatalogTest {
         assertThat(listed()).containsExactly(DOWN);
 
         set(holder(restarted));
-        assertThat(listed()).as("the orphan does not return").isEmpty();
+        assertThat(listed()).as("the old copy does not return").isEmpty();
     }
 
     @Test
-    void aWithdrawnInstanceDoesNotBecomeAnOrphan() {
+    void aWithdrawnInstanceDoesNotReturnWhenItsHoldersDie() {
         set(holder(A, copy(DB, 1)));
         set(holder(B, withdrawal(2)));
         set(with(holder(A, copy(DB, 1)), MemberStatus.DEAD));
@@ -153,32 +152,19 @@ class HeldCatalogTest {
     }
 
     @Test
-    void aRestartedHolderCanWithdrawAnOrphanThatItDoesNotKnow() {
+    void aRestartedHolderCanWithdrawAnInstanceThatItDoesNotKnow() {
         NodeId restarted = new NodeId(A.address(), 2);
         set(holder(A, copy(DB, 5)));
-        claims.withdraw(DB.key(), MemberCatalog.EMPTY, restarted, 0);
+        claims.withdraw(DB.key(), CatalogSnapshot.empty(), restarted, 0);
 
         set(holder(restarted, claims.announced().get(0)));
 
         assertThat(listed()).isEmpty();
     }
 
-    @Test
-    void theTimeOfAnEarlierDeathDoesNotDemoteTheOrphansOfALaterOne() {
-        Member holder = holder(A, copy(DB, 1));
-        MemberCatalog before = set(holder);
-        MemberCatalog.HolderEnd first =
-                set(with(holder, MemberStatus.DEAD)).holderEndsSince(before).get(0);
-        set(holder);
-        assertThat(catalog.all("db")).noneMatch(CatalogEntry::isOrphan);
-        set(with(holder, MemberStatus.DEAD));
-
-        assertThat(catalog.afterOrphanTime(first, List.of())).isSameAs(catalog);
-    }
-
     @ParameterizedTest
     @CsvSource({"ELSEWHERE, false", "OVERDUE, false", "UNREACHABLE, true"})
-    void aCopyThatIsReleasedInDoubtStaysAsAnOrphan(Holding holding, boolean stays) {
+    void aCopyThatIsReleasedInDoubtStaysUnconfirmed(Holding holding, boolean stays) {
         set(holder(A, new HeldInstance(DB, holding, 1, false)));
         set(holder(A));
         set(holder(A, copy(Instance.of("mail", "m", "10.9.0.3", 25), 1)));
@@ -237,12 +223,12 @@ class HeldCatalogTest {
     }
 
     @Test
-    void aWithdrawalLastsAsLongAsAnOrphan() {
+    void aWithdrawalIsAnnouncedForTwoMinutes() {
         claims.withdraw(DB.key(), set(holder(B, copy(DB, 1))), A, 0);
 
-        claims.expire(MemberCatalog.ORPHAN_TIME.toNanos() - 1);
+        claims.expire(HeldInstanceClaims.WITHDRAWAL_TIME.toNanos() - 1);
         assertThat(claims.announced()).containsExactly(withdrawal(2));
-        claims.expire(MemberCatalog.ORPHAN_TIME.toNanos());
+        claims.expire(HeldInstanceClaims.WITHDRAWAL_TIME.toNanos());
         assertThat(claims.announced()).isEmpty();
     }
 
@@ -297,10 +283,10 @@ class HeldCatalogTest {
         assertThat(claims.hold(DB.withId("more"), ELSEWHERE, catalog, A)).isTrue();
     }
 
-    private MemberCatalog set(Member member) {
-        List<Member> before = List.copyOf(members.values());
+    private CatalogSnapshot set(Member member) {
         members.put(member.id().address(), member);
-        catalog = catalog.next(before, List.copyOf(members.values()));
+        keeper.update(List.copyOf(members.values()), 0);
+        catalog = keeper.catalog();
         return catalog;
     }
 

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -47,7 +46,7 @@ class HeldInstancesTest {
 
         Await.until(
                 "it is an orphan",
-                () -> other.catalog().all("db").stream().anyMatch(CatalogEntry::isOrphan));
+                () -> other.catalog().all("db").stream().anyMatch(entry -> !entry.isAnnounced()));
         assertThat(other.route("db").instances()).containsExactly(DB);
         assertThat(other.diagnostics().endedInstances()).isEmpty();
         assertThatIllegalStateException().isThrownBy(() -> holder.held().hold(DB, Holding.BESIDE));

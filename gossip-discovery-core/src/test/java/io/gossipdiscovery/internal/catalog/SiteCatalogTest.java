@@ -8,21 +8,18 @@ import static io.gossipdiscovery.model.SiteLink.State.LINKED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.model.NodeMetadata;
 
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 
 class SiteCatalogTest {
     private static final Instance LOCAL = Instance.of("orders", "orders-1", "eu-1", 8080);
@@ -64,16 +61,18 @@ class SiteCatalogTest {
         eu.hold(2, imports("us", 2), link("us", DISCONNECTED));
         eu.hold(3, imports("us", 2), link("us", LINKED));
         assertThat(us().workingLinks()).isOne();
-        assertThat(statuses()).containsExactly(MemberStatus.ALIVE, MemberStatus.ALIVE);
+        assertThat(states()).containsExactly(InstanceState.UP, InstanceState.UP);
 
         eu.setStatus(3, MemberStatus.SUSPECT);
         assertThat(us().state()).isEqualTo(DISCONNECTED);
-        assertThat(statuses()).containsExactly(MemberStatus.SUSPECT, MemberStatus.SUSPECT);
+        assertThat(states())
+                .containsExactly(InstanceState.SITE_DISCONNECTED, InstanceState.SITE_DISCONNECTED);
 
         eu.setStatus(3, MemberStatus.DEAD);
         eu.setStatus(2, MemberStatus.DEAD);
         assertThat(us().problems()).containsExactly("no link node of eu replies");
-        assertThat(statuses()).containsExactly(MemberStatus.SUSPECT, MemberStatus.SUSPECT);
+        assertThat(states())
+                .containsExactly(InstanceState.SITE_DISCONNECTED, InstanceState.SITE_DISCONNECTED);
     }
 
     @Test
@@ -83,7 +82,7 @@ class SiteCatalogTest {
 
         for (MemberStatus status : List.of(MemberStatus.SUSPECT, MemberStatus.DEAD)) {
             eu.setStatus(2, status);
-            assertThat(statuses()).containsExactly(MemberStatus.ALIVE, MemberStatus.ALIVE);
+            assertThat(states()).containsExactly(InstanceState.UP, InstanceState.UP);
         }
     }
 
@@ -94,24 +93,7 @@ class SiteCatalogTest {
 
         eu.hold(3, imports("us", 1), link("us", LINKED));
 
-        assertThat(statuses()).containsExactly(MemberStatus.ALIVE, MemberStatus.SUSPECT);
-    }
-
-    @Test
-    void theSiteAndItsImportsEndTogetherAfterTheLastLinkNode() {
-        eu.hold(2, imports("us", 2), link("us", LINKED));
-        MemberCatalog before = eu.catalog();
-        eu.setStatus(2, MemberStatus.DEAD);
-
-        MemberCatalog old =
-                eu.catalog()
-                        .afterOrphanTime(eu.catalog().holderEndsSince(before).get(0), List.of());
-        assertThat(old.all("orders--us")).as("time alone ends nothing").hasSize(2);
-        MemberCatalog later = old.without(Set.copyOf(old.all("orders--us")));
-
-        assertThat(later.sites()).isEmpty();
-        assertThat(later.services()).isEmpty();
-        assertThat(before.heldMissingIn(later)).as("ends in this site's history").isEmpty();
+        assertThat(states()).containsExactly(InstanceState.UP, InstanceState.SITE_DISCONNECTED);
     }
 
     @Test
@@ -175,40 +157,25 @@ class SiteCatalogTest {
     }
 
     @Test
-    void aRestartedLinkNodeReplacesTheLinkOfItsPredecessor() {
-        eu.hold(2, List.of(), link("us", LINKED), link("ap", LINKED));
-        NodeId restarted = TestNode.nodeId(2, 2);
-        var metadata =
-                new NodeMetadata(
-                        1,
-                        new TreeMap<>(),
-                        List.of(),
-                        List.of(),
-                        List.of(link("us", DISCONNECTED)));
-        var before = new Member(NODE, MemberStatus.ALIVE, 1, Optional.empty());
+    void theLinkOfAnEndedNodeIsShownOnlyWhileItsImportsNeedIt() {
+        eu.hold(2, imports("us", 1), link("us", LINKED), link("ap", LINKED));
 
-        MemberCatalog later =
-                eu.catalog()
-                        .next(
-                                List.of(before),
-                                List.of(
-                                        new Member(
-                                                restarted,
-                                                MemberStatus.ALIVE,
-                                                1,
-                                                Optional.of(metadata))));
-
-        assertThat(later.sites())
+        eu.setStatus(2, MemberStatus.DEAD);
+        assertThat(eu.catalog().sites())
                 .flatMap(Site::links)
-                .containsExactly(
-                        new Site.Link(restarted, true, link("us", DISCONNECTED)),
-                        new Site.Link(NODE, false, link("ap", LINKED)));
+                .containsExactly(new Site.Link(NODE, false, link("us", LINKED)));
+
+        eu.hold(3, imports("us", 1), link("us", LINKED));
+        assertThat(eu.catalog().sites())
+                .flatMap(Site::links)
+                .extracting(Site.Link::isReplying)
+                .containsExactly(true);
     }
 
     @Test
     void listsKeepTheirIdentityWhileOtherThingsChange() {
         eu.hold(2, imports("us", 3), link("us", LINKED), link("ap", LINKED));
-        MemberCatalog before = eu.catalog();
+        CatalogSnapshot before = eu.catalog();
 
         eu.hold(2, imports("us", 3), link("us", LINKED), link("ap", DISCONNECTED));
         eu.run(3, LOCAL);
@@ -221,7 +188,7 @@ class SiteCatalogTest {
         return eu.catalog().sites().get(0);
     }
 
-    private List<MemberStatus> statuses() {
-        return eu.catalog().all("orders--us").stream().map(CatalogEntry::status).toList();
+    private List<InstanceState> states() {
+        return eu.catalog().all("orders--us").stream().map(CatalogEntry::state).toList();
     }
 }

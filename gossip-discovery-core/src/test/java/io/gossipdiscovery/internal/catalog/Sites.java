@@ -23,13 +23,14 @@ import java.util.stream.IntStream;
 /** The catalog of one node in the site eu, which fails over to us and then to ap. */
 public final class Sites {
     private final Map<NodeId, Member> members = new LinkedHashMap<>();
-    private MemberCatalog catalog = MemberCatalog.EMPTY;
+    private final CatalogKeeper keeper = new CatalogKeeper();
+    private CatalogSnapshot catalog = CatalogSnapshot.empty();
 
     public Sites(int self) {
         run(self);
     }
 
-    public MemberCatalog catalog() {
+    public CatalogSnapshot catalog() {
         return catalog;
     }
 
@@ -69,8 +70,8 @@ public final class Sites {
     }
 
     private void set(Member member) {
-        List<Member> before = List.copyOf(members.values());
         members.put(member.id(), member);
-        catalog = catalog.next(before, List.copyOf(members.values()));
+        keeper.update(List.copyOf(members.values()), 0);
+        catalog = keeper.catalog();
     }
 }

@@ -3,7 +3,7 @@ package io.gossipdiscovery.internal.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
@@ -66,7 +66,7 @@ class DeadInstancesTest {
 
             isCut = false;
 
-            Await.until("all are back", () -> caller.catalog().all("closed").size() == 1);
+            Await.until("all are back", () -> caller.route("closed").instances().size() == 1);
         }
     }
 
@@ -95,11 +95,11 @@ class DeadInstancesTest {
         }
 
         @Override
-        public TcpProbe.Result probe(CatalogEntry entry, Duration timeout) {
-            if (entry.instance().service().equals("silent")) {
+        public TcpProbe.Result probe(PortChecks.InstanceCheck check, Duration timeout) {
+            if (check.instance().service().equals("silent")) {
                 return TcpProbe.Result.NO_REPLY;
             }
-            return isStopped ? TcpProbe.Result.REFUSED : SOCKETS.probe(entry, timeout);
+            return isStopped ? TcpProbe.Result.REFUSED : SOCKETS.probe(check, timeout);
         }
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.messaging.UserEvent;
@@ -95,7 +95,7 @@ class MessagingUnderStrainTest {
                             release.join();
                         });
         one.messaging().answer("name", question -> question);
-        AtomicReference<Catalog> watched = new AtomicReference<>(MemberCatalog.EMPTY);
+        AtomicReference<Catalog> watched = new AtomicReference<>(CatalogSnapshot.empty());
         one.watch(watched::set);
         one.messaging().publish("test", NOTHING);
         Await.until("the subscriber is stuck", () -> received.get() == 1);

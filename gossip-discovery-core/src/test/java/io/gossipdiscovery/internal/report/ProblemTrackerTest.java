@@ -9,8 +9,15 @@ import static io.gossipdiscovery.model.ProblemKind.SITE_IMPAIRED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.CatalogKeeper;
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.catalog.Sites;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.model.Address;
@@ -26,12 +33,6 @@ import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.SiteLink.State;
 import io.gossipdiscovery.model.Subscription;
-import io.gossipdiscovery.routing.Call;
-import io.gossipdiscovery.routing.Caller;
-import io.gossipdiscovery.routing.Outcome;
-import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.routing.Router;
-import io.gossipdiscovery.routing.Target;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,7 +62,8 @@ class ProblemTrackerTest {
     private final Subscription watch = tracker.addCaller("orders", caller);
     private final Router router = Router.create();
     private final Map<Integer, Member> members = new TreeMap<>();
-    private MemberCatalog catalog = MemberCatalog.EMPTY;
+    private final CatalogKeeper keeper = new CatalogKeeper();
+    private CatalogSnapshot catalog = CatalogSnapshot.empty();
 
     /** Starts near the maximum, because {@code System.nanoTime()} may overflow. */
     private long now = Long.MAX_VALUE - 20 * SECOND;
@@ -122,7 +124,7 @@ class ProblemTrackerTest {
                         List.of(
                                 owner(suspect, MemberStatus.SUSPECT, false),
                                 owner(other, MemberStatus.ALIVE, isFlapping));
-                catalog = MemberCatalog.of(both);
+                catalog = CatalogKeeper.catalogOf(both);
                 boolean onlySuspect =
                         router.route(catalog, "orders").instances().equals(List.of(suspect));
 
@@ -475,8 +477,8 @@ class ProblemTrackerTest {
     }
 
     private void set(int node, Member member) {
-        List<Member> before = List.copyOf(members.values());
         members.put(node, member);
-        catalog = catalog.next(before, List.copyOf(members.values()));
+        keeper.update(List.copyOf(members.values()), 0);
+        catalog = keeper.catalog();
     }
 }

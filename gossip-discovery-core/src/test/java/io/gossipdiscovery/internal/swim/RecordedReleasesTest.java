@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.PacketReader;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
@@ -101,11 +101,11 @@ class RecordedReleasesTest {
 
         List<Message> messages = replay(recording, node);
 
-        Catalog catalog = MemberCatalog.of(node.members());
+        Catalog catalog = CatalogKeeper.catalogOf(node.members());
         assertThat(catalog.all("orders")).map(CatalogEntry::instance).containsExactly(OWN);
         assertThat(catalog.all("billing")).map(CatalogEntry::instance).containsExactly(HELD);
         assertThat(catalog.all("billing").get(0).hold())
-                .contains(new CatalogEntry.Hold(Holding.OVERDUE, 7, false));
+                .contains(new CatalogEntry.Hold(Holding.OVERDUE, 7));
         assertThat(catalog.remote("orders")).map(CatalogEntry::instance).containsExactly(IMPORTED);
         assertThat(node.members()).flatMap(Member::links).containsExactly(LINK);
         assertThat(node.members())

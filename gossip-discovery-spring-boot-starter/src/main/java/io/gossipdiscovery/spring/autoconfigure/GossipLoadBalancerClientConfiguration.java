@@ -104,8 +104,7 @@ public final class GossipLoadBalancerClientConfiguration {
             LoadBalancerClientFactory loadBalancers) {
         return new CallReporter(
                 caller,
-                check,
-                new CallLog(node, caller),
+                new CallLog(node, caller, check),
                 connectRetry.getIfAvailable(),
                 loadBalancers);
     }

@@ -1,8 +1,9 @@
 package io.gossipdiscovery.spring.discovery;
 
 import io.gossipdiscovery.annotation.UnstableApi;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.TextSanitizer;
-import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.discovery.LazyCopyList;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -14,10 +15,11 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
- * Looks up service instances in the node's catalog, and returns those that a {@link Router}
- * chooses.
+ * Looks up service instances in the node's catalog, and returns those that are on the {@linkplain
+ * io.gossipdiscovery.catalog.Route route} of the service.
  *
  * <p>The result does not depend on the outcome of this application's calls, because gateway routes
  * and Spring Boot Admin also use it. It therefore includes instances that the load balancer skips,
@@ -37,7 +39,7 @@ public class GossipDiscoveryClient implements DiscoveryClient {
 
     private final GossipNode node;
     private final int order;
-    private final Router router;
+    private final Predicate<Instance> filter;
     private final Router listing;
     private final ServiceInstances instances = new ServiceInstances();
 
@@ -49,21 +51,18 @@ public class GossipDiscoveryClient implements DiscoveryClient {
     public GossipDiscoveryClient(GossipNode node, int order, List<InstanceFilter> filters) {
         this.node = node;
         this.order = order;
-        Router filtered = Router.create();
-        for (InstanceFilter filter : filters) {
-            filtered = filtered.withFilter(it -> isWanted(filter, new GossipServiceInstance(it)));
-        }
-        this.router = filtered;
-        this.listing = filtered.withInstancesWithoutPort();
+        List<InstanceFilter> all = List.copyOf(filters);
+        this.filter =
+                instance ->
+                        all.stream()
+                                .allMatch(it -> isWanted(it, new GossipServiceInstance(instance)));
+        this.listing = Router.create().withFilter(filter).withInstancesWithoutPort();
     }
 
-    /**
-     * Returns a router that applies this client's instance filters. It does not take failed calls
-     * into account.
-     */
+    /** Returns the test of whether all of this client's instance filters accept an instance. */
     @UnstableApi
-    public Router router() {
-        return router;
+    public Predicate<Instance> filter() {
+        return filter;
     }
 
     /**

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
-import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.spring.internal.discovery.ChangePublisher;
 
 import org.junit.jupiter.api.AfterEach;

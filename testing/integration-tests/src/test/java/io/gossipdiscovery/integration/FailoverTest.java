@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
-import io.gossipdiscovery.routing.Target;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
 

@@ -8,8 +8,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.integration.Callers.Caller;
+import io.gossipdiscovery.internal.balancer.Offer;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.routing.Offer;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
 

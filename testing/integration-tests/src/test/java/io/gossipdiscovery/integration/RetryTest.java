@@ -11,8 +11,8 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.integration.Backend.Arrival;
 import io.gossipdiscovery.integration.Callers.Caller;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.routing.Target;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
 

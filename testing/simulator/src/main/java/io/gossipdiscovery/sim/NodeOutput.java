@@ -69,13 +69,20 @@ final class NodeOutput implements Outbox, SwimListener {
     Catalog catalog() {
         long now = world.nowNanos();
         keeper.update(node.members(), now);
-        for (PortChecks.Check check : keeper.advance(now)) {
-            int owner = SimAddresses.node(check.entry().node().address(), world.nodes().size());
-            boolean isRefused = !check.entry().isHeld() && world.node(owner).refusesConnections();
-            keeper.checked(
-                    check, isRefused ? TcpProbe.Result.REFUSED : TcpProbe.Result.ACCEPTED, now);
+        List<PortChecks.Check> checks;
+        while (!(checks = keeper.advance(now)).isEmpty()) {
+            checks.forEach(it -> check((PortChecks.InstanceCheck) it, now));
         }
         return keeper.catalog();
+    }
+
+    private void check(PortChecks.InstanceCheck check, long now) {
+        boolean isRefused =
+                check.node()
+                        .map(it -> SimAddresses.node(it.address(), world.nodes().size()))
+                        .filter(it -> world.node(it).refusesConnections())
+                        .isPresent();
+        keeper.checked(check, isRefused ? TcpProbe.Result.REFUSED : TcpProbe.Result.ACCEPTED, now);
     }
 
     boolean isRejoining() {

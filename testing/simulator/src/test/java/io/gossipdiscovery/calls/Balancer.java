@@ -1,12 +1,12 @@
 package io.gossipdiscovery.calls;
 
-import io.gossipdiscovery.routing.Call;
-import io.gossipdiscovery.routing.Caller;
-import io.gossipdiscovery.routing.CallerEvent;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.CallerEvent;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.routing.Candidate;
-import io.gossipdiscovery.routing.Outcome;
 import io.gossipdiscovery.routing.Priority;
-import io.gossipdiscovery.routing.Target;
 
 import java.util.List;
 import java.util.function.Consumer;

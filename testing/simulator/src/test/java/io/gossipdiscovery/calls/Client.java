@@ -1,15 +1,16 @@
 package io.gossipdiscovery.calls;
 
 import io.gossipdiscovery.calls.Rule.Wish;
-import io.gossipdiscovery.routing.Call;
-import io.gossipdiscovery.routing.Caller;
+import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Offer;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.routing.Candidate;
-import io.gossipdiscovery.routing.ConnectionFailure;
-import io.gossipdiscovery.routing.Offer;
-import io.gossipdiscovery.routing.Outcome;
 import io.gossipdiscovery.routing.Priority;
-import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.routing.Target;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -102,6 +103,7 @@ interface Client {
         private final int zone;
         private final Timeline timeline;
         private final Caller<Endpoint> caller;
+        private final PortChecks schedule = new PortChecks();
 
         Production(Registry registry, Rule rule, int zone, Dice dice, Timeline timeline) {
             this.registry = registry;
@@ -109,6 +111,7 @@ interface Client {
             this.zone = zone;
             this.timeline = timeline;
             caller = Caller.create(Endpoint::target, dice::fraction);
+            schedule.add(new PortChecks.Balancer("orders", caller));
         }
 
         @Override
@@ -159,11 +162,16 @@ interface Client {
         @Override
         public List<Check> startChecks() {
             List<Check> checks = new ArrayList<>();
-            for (Caller.Check it : caller.startChecks(timeline.nanos())) {
+            for (PortChecks.Check due : schedule.start(timeline.nanos())) {
+                Caller.Check request = ((PortChecks.BalancerCheck) due).request();
                 checks.add(
                         new Check(
-                                it.target(),
-                                result -> caller.checked(it, result, timeline.nanos())));
+                                request.target(),
+                                result -> {
+                                    caller.checked(
+                                            request, result, due.startNanos(), timeline.nanos());
+                                    schedule.end(due, result.isEmpty());
+                                }));
             }
             return checks;
         }

@@ -9,10 +9,10 @@ import io.gossipdiscovery.calls.Deployment.Retries;
 import io.gossipdiscovery.calls.Deployment.Symptom;
 import io.gossipdiscovery.calls.Deployment.Trouble;
 import io.gossipdiscovery.calls.Rule.Wish;
-import io.gossipdiscovery.routing.ConnectionFailure;
-import io.gossipdiscovery.routing.Outcome;
-import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.routing.Target;
+import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Target;
 
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.calls;
 
-import io.gossipdiscovery.routing.Target;
+import io.gossipdiscovery.internal.balancer.Target;
 
 /**
  * An instance or an ingress in a {@link Deployment}, with the facts that rules look at.

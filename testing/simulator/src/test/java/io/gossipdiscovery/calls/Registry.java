@@ -2,7 +2,10 @@ package io.gossipdiscovery.calls;
 
 import io.gossipdiscovery.calls.Deployment.Layout;
 import io.gossipdiscovery.calls.Deployment.Standby;
-import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.CatalogKeeper;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
@@ -12,9 +15,6 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.SiteLink;
-import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.routing.Router;
-import io.gossipdiscovery.routing.Target;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -83,7 +83,7 @@ final class Registry {
             }
         }
         members.add(member(999, new NodeMetadata(1, new TreeMap<>(), List.of(), imports, links())));
-        return Router.create().route(MemberCatalog.of(members), SERVICE);
+        return Router.create().route(CatalogKeeper.catalogOf(members), SERVICE);
     }
 
     private Instance imported(Endpoint endpoint) {

@@ -3,8 +3,8 @@ package io.gossipdiscovery.calls;
 import io.gossipdiscovery.calls.Fault.ColdStart;
 import io.gossipdiscovery.calls.Scenario.Request;
 import io.gossipdiscovery.calls.Server.Answer;
-import io.gossipdiscovery.routing.Outcome;
-import io.gossipdiscovery.routing.Target;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Target;
 
 import java.util.ArrayList;
 import java.util.List;

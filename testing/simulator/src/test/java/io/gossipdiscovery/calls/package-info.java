@@ -1,6 +1,6 @@
 /**
- * Compares the production {@link io.gossipdiscovery.routing.Caller} with round robin in generated
- * scenarios, in virtual time. All times in this package are in seconds.
+ * Compares the production {@link io.gossipdiscovery.internal.balancer.Caller} with round robin in
+ * generated scenarios, in virtual time. All times in this package are in seconds.
  *
  * <p>There are two families. A {@link io.gossipdiscovery.calls.Scenario} has one group of equal
  * instances, and models their queues, caches and limits in detail. A {@link

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.faults;
 
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.sim.SimCluster;
 
 import java.time.Duration;

@@ -3,8 +3,8 @@ package io.gossipdiscovery.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.HeldInstanceClaims;
-import io.gossipdiscovery.internal.catalog.MemberCatalog;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -73,7 +73,7 @@ class HeldSwarmTest {
                 change(node, (it, catalog) -> it.withdraw(last.key(), catalog, node.id(), now()));
             }
         }
-        cluster.runFor(MemberCatalog.ORPHAN_TIME.plusSeconds(5)); // the withdrawals end
+        cluster.runFor(HeldInstanceClaims.WITHDRAWAL_TIME.plusSeconds(5)); // the withdrawals end
         for (SimNode node : running()) {
             assertThat(held(node))
                     .extracting(CatalogEntry::instance)
@@ -111,11 +111,11 @@ class HeldSwarmTest {
         }
     }
 
-    private void change(SimNode node, BiPredicate<HeldInstanceClaims, MemberCatalog> change) {
+    private void change(SimNode node, BiPredicate<HeldInstanceClaims, CatalogSnapshot> change) {
         HeldInstanceClaims own =
                 claims.computeIfAbsent(
                         node.events(), any -> new HeldInstanceClaims(MetadataCodec::size));
-        if (change.test(own, (MemberCatalog) node.catalog())) {
+        if (change.test(own, (CatalogSnapshot) node.catalog())) {
             cluster.setHeld(node.index(), own.announced());
         }
     }
@@ -133,7 +133,7 @@ class HeldSwarmTest {
 
     /** Leaves out the orphans, which each node keeps for itself until their ports fail. */
     private static List<CatalogEntry> announced(SimNode node) {
-        return held(node).stream().filter(it -> !it.isOrphan()).toList();
+        return held(node).stream().filter(it -> it.isAnnounced()).toList();
     }
 
     private static List<CatalogEntry> held(SimNode node) {

@@ -2,9 +2,9 @@ package io.gossipdiscovery.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.MemberStatus;
-import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;

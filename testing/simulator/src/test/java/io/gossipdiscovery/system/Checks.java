@@ -2,14 +2,14 @@ package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
-import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.system.Faults.Scope;
 
 import org.jspecify.annotations.Nullable;
@@ -192,7 +192,8 @@ final class Checks {
         for (Candidate<CatalogEntry> candidate : route.candidates()) {
             CatalogEntry entry = candidate.instance();
             Program program = world.program(entry.instance().host());
-            if (entry.status() != MemberStatus.ALIVE || entry.isOrphan()) {
+            if (entry.state().mayHaveStopped()
+                    || entry.state() == InstanceState.OVERDUE && program.port == Result.REFUSED) {
                 doubted.put(program, seen.doubtedSince.getOrDefault(program, world.now()));
             }
             if (program.endedAt != null
@@ -234,12 +235,7 @@ final class Checks {
         Catalog catalog = caller.process.catalog();
         long failingAlike =
                 caller.services().stream()
-                        .flatMap(
-                                it ->
-                                        Stream.of(
-                                                catalog.all(it),
-                                                catalog.dead(it),
-                                                catalog.remote(it)))
+                        .flatMap(it -> Stream.of(catalog.all(it), catalog.remote(it)))
                         .flatMap(List::stream)
                         .map(it -> world.program(it.instance().host()))
                         .filter(it -> it.site.equals(ended.site) && !it.isRunning())
@@ -278,7 +274,7 @@ final class Checks {
             running.stream().filter(it -> bridge.lists(it.program)).forEach(before::add);
         }
         for (EurekaClient client : running) {
-            if (!eurekaLists(client, bridge)) {
+            if (!eurekaLists(client, bridge) || looksStopped(client, bridge)) {
                 before.remove(client);
             } else if (before.contains(client) && !bridge.lists(client.program)) {
                 throw world.violation(
@@ -289,6 +285,16 @@ final class Checks {
                                         bridge.process.catalog().all(client.program.service())));
             }
         }
+    }
+
+    /**
+     * The second exemption: a client sends no heartbeats, and a firewall rejects the bridge's check
+     * of its port. That is exactly what the bridge sees of a client that has stopped.
+     */
+    private static boolean looksStopped(EurekaClient client, SimBridge bridge) {
+        Duration rejectedAt = bridge.process.rejectedAt.get(client.program.host());
+        return rejectedAt != null
+                && rejectedAt.compareTo(client.heardAt.getOrDefault(bridge, Duration.ZERO)) >= 0;
     }
 
     /** Returns whether a Eureka server that a caller might ask has evicted a running client. */

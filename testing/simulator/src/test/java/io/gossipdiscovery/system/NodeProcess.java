@@ -9,6 +9,7 @@ import io.gossipdiscovery.internal.catalog.HeldInstanceClaims;
 import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.internal.node.JoinTracker;
 import io.gossipdiscovery.internal.swim.message.MetadataCodec;
+import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.model.HeldInstance;
@@ -44,6 +45,9 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
     final int index;
     final String host;
 
+    /** When a firewall last rejected a check of each host, which looks like a closed port. */
+    final Map<String, Duration> rejectedAt = new HashMap<>();
+
     private final SimNode node;
     private final CatalogKeeper keeper = new CatalogKeeper();
     private final HeldInstanceClaims claims = new HeldInstanceClaims(MetadataCodec::size);
@@ -57,7 +61,7 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
     private Catalog notified = keeper.catalog();
     private final JoinTracker join = new JoinTracker(() -> members, this::seeds, false);
     private boolean isCopying;
-    private boolean isTicking;
+    private Subscription nextAdvance = () -> {};
     private boolean isAnnouncing;
 
     NodeProcess(World world, int index, List<Instance> instances, int[] firstSeeds) {
@@ -119,6 +123,9 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
                 && world.firewall.pass(Firewall.Traffic.CALL, host, to) == Result.ACCEPTED) {
             world.program(to).seenClosedBy.add(host);
         }
+        if (world.firewall.pass(Firewall.Traffic.CALL, host, to) == Result.REFUSED) {
+            rejectedAt.put(to, world.now());
+        }
         connect(to, timeout, listener);
     }
 
@@ -145,23 +152,41 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
         }
     }
 
-    private void advance() {
-        for (PortChecks.Check check : keeper.advance(nanoTime())) {
+    void add(PortChecks.Balancer balancer) {
+        keeper.checks().add(balancer);
+    }
+
+    /** Starts the port checks that are due. */
+    void advance() {
+        keeper.advance(nanoTime()).forEach(this::start);
+        notifyWatchers();
+        nextAdvance.close();
+        keeper.waitNanos()
+                .ifPresent(it -> nextAdvance = schedule((it + 999_999) / 1_000_000, this::advance));
+    }
+
+    private void start(PortChecks.Check check) {
+        if (check instanceof PortChecks.InstanceCheck it) {
             probe(
-                    check.entry().instance().host(),
+                    it.instance().host(),
                     PortChecks.TIMEOUT,
                     result -> {
-                        keeper.checked(check, result, nanoTime());
-                        notifyWatchers();
+                        keeper.checked(it, result, nanoTime());
+                        advance();
                     });
-        }
-        notifyWatchers();
-        if (!isTicking && !keeper.isIdle()) {
-            isTicking = true;
-            schedule(
-                    CatalogKeeper.TICK.toMillis(),
-                    () -> {
-                        isTicking = false;
+        } else if (check instanceof PortChecks.BalancerCheck it) {
+            connect(
+                    it.request().target().host(),
+                    TcpProbe.USUAL_TIMEOUT,
+                    result -> {
+                        it.balancer()
+                                .caller()
+                                .checked(
+                                        it.request(),
+                                        SimCaller.failureOf(result),
+                                        it.startNanos(),
+                                        nanoTime());
+                        keeper.checks().end(it, result == Result.ACCEPTED);
                         advance();
                     });
         }

@@ -5,7 +5,6 @@ import io.gossipdiscovery.bridge.internal.registry.Registry;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;
-import io.gossipdiscovery.routing.Router;
 
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +20,6 @@ final class SimBridge {
     final NodeProcess process;
     final Duration startedAt;
     final Registry registry;
-    private final Router router = Router.create();
 
     SimBridge(NodeProcess process) {
         this.process = process;
@@ -46,7 +44,7 @@ final class SimBridge {
 
     /** Returns whether Eureka's clients get an instance from this bridge with the status UP. */
     boolean lists(Program program) {
-        return router.route(process.catalog(), program.service()).instances().stream()
+        return process.catalog().route(program.service()).instances().stream()
                 .anyMatch(it -> it.host().equals(program.host()));
     }
 

@@ -1,17 +1,16 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.internal.report.ProblemTracker;
-import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
-import io.gossipdiscovery.routing.Call;
-import io.gossipdiscovery.routing.Caller;
-import io.gossipdiscovery.routing.ConnectionFailure;
-import io.gossipdiscovery.routing.Outcome;
-import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.routing.Router;
-import io.gossipdiscovery.routing.Target;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,7 +25,6 @@ final class SimCaller {
     final NodeProcess process;
 
     private final World world;
-    private final Router router = Router.create();
     private final ProblemTracker tracker = new ProblemTracker();
     private final Map<String, Caller<CatalogEntry>> callers = new LinkedHashMap<>();
 
@@ -38,6 +36,7 @@ final class SimCaller {
                     Caller.create(it -> Target.of(it.instance()), world.random.split()::nextDouble);
             callers.put(service, caller);
             tracker.addCaller(service, caller);
+            process.add(new PortChecks.Balancer(service, caller));
         }
     }
 
@@ -46,7 +45,7 @@ final class SimCaller {
     }
 
     Route route(String service) {
-        return router.route(process.catalog(), service);
+        return process.catalog().route(service);
     }
 
     /** Returns what the page, the log, health and the meters would show now. */
@@ -75,11 +74,8 @@ final class SimCaller {
                 failureOf(world.connect(process.host, program.host()));
         tried.add(Target.of(program.instance));
         failure.ifPresentOrElse(it -> call.end(it, now), () -> call.end(outcomeOf(program), now));
-        for (Caller.Check check : caller.startChecks(now)) {
-            process.connect(
-                    check.target().host(),
-                    TcpProbe.USUAL_TIMEOUT,
-                    result -> caller.checked(check, failureOf(result), process.nanoTime()));
+        if (failure.isPresent()) {
+            process.advance();
         }
         return Optional.of(program).filter(any -> failure.isEmpty());
     }
@@ -91,7 +87,7 @@ final class SimCaller {
         return program.answersWithErrors ? Outcome.ERROR : Outcome.SUCCESS;
     }
 
-    private static Optional<ConnectionFailure> failureOf(Result result) {
+    static Optional<ConnectionFailure> failureOf(Result result) {
         return switch (result) {
             case REFUSED -> Optional.of(ConnectionFailure.REFUSED);
             case NO_REPLY -> Optional.of(ConnectionFailure.TIMED_OUT);

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.system;
 
-import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.catalog.UnconfirmedInstances;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.system.Faults.Scope;
@@ -295,7 +295,7 @@ final class SystemRun {
                 site.stop(old.process);
             }
         }
-        runFor(site == home ? MemberCatalog.ORPHAN_TIME.plus(SURGE) : WARM_UP);
+        runFor(site == home ? UnconfirmedInstances.EXPIRY.plus(SURGE) : WARM_UP);
         checks.checkHealed();
     }
 }

@@ -1,7 +1,9 @@
 package io.gossipdiscovery.bench.micro;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.internal.catalog.CatalogKeeper;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.message.Message;
@@ -22,8 +24,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.routing.Router;
 
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -73,7 +73,7 @@ public class Operations {
     private Swim swim;
     private final List<Member> members = new ArrayList<>();
     private final Router router = Router.create();
-    private MemberCatalog catalog = MemberCatalog.EMPTY;
+    private CatalogKeeper keeper = new CatalogKeeper();
     private long now;
     private long replies;
 
@@ -82,7 +82,7 @@ public class Operations {
         for (int i = 0; i < NODES; i++) {
             members.add(member(i, MemberStatus.ALIVE));
         }
-        catalog = MemberCatalog.of(members);
+        keeper.update(List.copyOf(members), 0);
         rumors = new byte[RUMORS][];
         for (int i = 0; i < RUMORS; i++) {
             rumors[i] = RumorCodec.encode(new Rumor.Alive(id(i + 2), 7));
@@ -127,7 +127,7 @@ public class Operations {
     /** The load balancer does this before each call. */
     @Benchmark
     public Route readRoutable() {
-        return router.route(catalog, "cart");
+        return router.route(keeper.catalog(), "cart");
     }
 
     /** Writes a ping with ten rumors. */
@@ -169,10 +169,9 @@ public class Operations {
     @Benchmark
     public Catalog updateCatalog() {
         boolean isAlive = members.get(1).status() == MemberStatus.ALIVE;
-        List<Member> before = List.copyOf(members);
         members.set(1, member(1, isAlive ? MemberStatus.SUSPECT : MemberStatus.ALIVE));
-        catalog = catalog.next(before, members);
-        return catalog;
+        keeper.update(List.copyOf(members), 0);
+        return keeper.catalog();
     }
 
     /** Returns a packet of this size. Only its header is valid. */

@@ -136,7 +136,7 @@ class GossipBridgeTest {
             CountDownLatch orphaned = new CountDownLatch(1);
             other.watch(
                     catalog -> {
-                        if (catalog.all("old").stream().anyMatch(CatalogEntry::isOrphan)) {
+                        if (catalog.all("old").stream().anyMatch(entry -> !entry.isAnnounced())) {
                             orphaned.countDown();
                         }
                     });

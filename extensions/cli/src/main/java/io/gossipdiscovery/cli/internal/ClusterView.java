@@ -2,20 +2,19 @@ package io.gossipdiscovery.cli.internal;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.catalog.ClientView;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.node.NodeReports;
 import io.gossipdiscovery.internal.report.ProblemTracker;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.routing.Failover;
-import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.routing.Router;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,18 +49,18 @@ public record ClusterView(Address node, List<Member> members) {
      * had seen no failures.
      */
     public static Route route(Catalog catalog, String service) {
-        return Router.create().route(catalog, service);
+        return catalog.route(service);
     }
 
     /** Returns the instances of a route that are alive, omitting suspect and dead instances. */
     public static List<CatalogEntry> replying(Route route) {
-        return route.entries().stream().filter(it -> it.status() == MemberStatus.ALIVE).toList();
+        return route.entries().stream().filter(it -> !it.state().mayHaveStopped()).toList();
     }
 
     /** Returns whether the service has instances, and none of them replies. */
     private static boolean isSilent(Catalog catalog, String service) {
         List<CatalogEntry> all = catalog.all(service);
-        return !all.isEmpty() && all.stream().noneMatch(it -> it.status() == MemberStatus.ALIVE);
+        return !all.isEmpty() && all.stream().allMatch(it -> it.state().mayHaveStopped());
     }
 
     /**
@@ -200,8 +199,7 @@ public record ClusterView(Address node, List<Member> members) {
 
     /** Returns the status of an instance for callers, such as {@code up} or {@code draining}. */
     public static String status(CatalogEntry entry) {
-        return text(
-                entry.status() != MemberStatus.ALIVE ? entry.status() : entry.instance().status());
+        return text(entry.state());
     }
 
     public static String text(Enum<?> value) {

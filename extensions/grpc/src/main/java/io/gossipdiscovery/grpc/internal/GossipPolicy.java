@@ -1,10 +1,12 @@
 package io.gossipdiscovery.grpc.internal;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Subscription;
-import io.gossipdiscovery.routing.Caller;
 import io.gossipdiscovery.routing.Candidate;
-import io.gossipdiscovery.routing.Target;
 import io.grpc.ConnectivityState;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.LoadBalancer;
@@ -101,15 +103,15 @@ final class GossipPolicy extends LoadBalancer {
     private void reportToNode() {
         InstanceSource source = helper.getNameResolverArgs().getArg(InstanceSource.KEY);
         GossipDiscovery node = source == null ? null : source.node().orElse(null);
-        if (node != null && node != watchedBy) {
+        if (node instanceof RunningNode running && node != watchedBy) {
             String target = helper.getChannelTarget();
             String service = target.substring(target.lastIndexOf('/') + 1);
             watchedBy = node;
             watches.forEach(Subscription::close);
             watches =
                     List.of(
-                            node.diagnostics().addCaller(service, unaryCalls),
-                            node.diagnostics().addCaller(service, streams));
+                            running.diagnostics().add(new PortChecks.Balancer(service, unaryCalls)),
+                            running.diagnostics().add(new PortChecks.Balancer(service, streams)));
         }
     }
 

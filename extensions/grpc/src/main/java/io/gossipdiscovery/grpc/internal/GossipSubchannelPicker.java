@@ -1,11 +1,11 @@
 package io.gossipdiscovery.grpc.internal;
 
 import io.gossipdiscovery.grpc.internal.GossipPolicy.Server;
-import io.gossipdiscovery.routing.Call;
-import io.gossipdiscovery.routing.Caller;
-import io.gossipdiscovery.routing.CallerEvent;
-import io.gossipdiscovery.routing.Offer;
-import io.gossipdiscovery.routing.Outcome;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.CallerEvent;
+import io.gossipdiscovery.internal.balancer.Offer;
+import io.gossipdiscovery.internal.balancer.Outcome;
 import io.grpc.ClientStreamTracer;
 import io.grpc.Context;
 import io.grpc.Deadline;

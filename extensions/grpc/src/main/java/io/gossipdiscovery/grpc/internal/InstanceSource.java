@@ -2,9 +2,10 @@ package io.gossipdiscovery.grpc.internal;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
-import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.routing.Router;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.NameResolver;
 
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -38,12 +40,16 @@ public final class InstanceSource {
     public InstanceSource(
             Function<String, Catalog> catalog,
             Supplier<Optional<GossipDiscovery>> node,
-            Router router) {
+            Predicate<Instance> filter) {
         this.catalog = catalog;
         this.node = node;
         // Exclude instances without a gRPC port before the router ranks them. Otherwise, it could
         // select a healthy HTTP-only instance and drop a draining instance that does serve gRPC.
-        this.router = router.withInstancesWithoutPort().withFilter(it -> GrpcPort.of(it) > 0);
+        this.router =
+                Router.create()
+                        .withFilter(filter)
+                        .withInstancesWithoutPort()
+                        .withFilter(it -> GrpcPort.of(it) > 0);
     }
 
     /** Makes a channel use this source, if its target is {@code gossip:///service}. */

@@ -1,10 +1,11 @@
 package io.gossipdiscovery.grpc.internal;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-import io.gossipdiscovery.routing.Route;
 import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
 
@@ -96,7 +97,7 @@ record ResolvedInstances(
         return new EquivalentAddressGroup(addresses);
     }
 
-    private static String explain(Instance instance, Route.Reason reason) {
+    private static String explain(Instance instance, InstanceState reason) {
         return instance.name()
                 + ": "
                 + (GrpcPort.of(instance) > 0

@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.grpc;
 
 import io.gossipdiscovery.grpc.internal.GossipPolicyProvider;
 import io.gossipdiscovery.grpc.internal.InstanceSource;
-import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.grpc.ManagedChannelBuilder;
 
@@ -10,6 +10,8 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
+
+import java.util.function.Predicate;
 
 /**
  * Lets each Spring gRPC channel look up instances through the application's gossip node. Restarting
@@ -24,9 +26,9 @@ final class ChannelCustomizer<T extends ManagedChannelBuilder<T>>
     private final InstanceSource source;
     private volatile boolean running;
 
-    ChannelCustomizer(GossipNode node, Router router, Environment environment) {
+    ChannelCustomizer(GossipNode node, Predicate<Instance> filter, Environment environment) {
         this.environment = environment;
-        source = new InstanceSource(node::awaitCatalog, node::running, router);
+        source = new InstanceSource(node::awaitCatalog, node::running, filter);
     }
 
     @Override

@@ -33,6 +33,6 @@ public final class GossipGrpcClientAutoConfiguration {
         GossipDiscoveryClient filtered =
                 client.getIfUnique(
                         () -> new GossipDiscoveryClient(node, 0, filters.orderedStream().toList()));
-        return new ChannelCustomizer<>(node, filtered.router(), environment);
+        return new ChannelCustomizer<>(node, filtered.filter(), environment);
     }
 }

@@ -43,7 +43,7 @@ public final class GossipMigrationAutoConfiguration {
         GossipDiscoveryClient filtered =
                 client.getIfUnique(
                         () -> new GossipDiscoveryClient(node, 0, filters.orderedStream().toList()));
-        return new GossipRegistryMerger(node, filtered.router());
+        return new GossipRegistryMerger(node, filtered.filter());
     }
 
     @Bean("gossip.compositeClientPostProcessor")

@@ -1,12 +1,13 @@
 package io.gossipdiscovery.spring.migration;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.LruMap;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.routing.Candidate;
-import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
 
@@ -30,6 +31,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -68,11 +70,11 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
      * Creates a merger, which combines the instances known to the given node with those of another
      * registry, such as Eureka.
      *
-     * @param router applies the application's instance filters
+     * @param filter combines the application's instance filters
      */
-    GossipRegistryMerger(GossipNode node, Router router) {
+    GossipRegistryMerger(GossipNode node, Predicate<Instance> filter) {
         this.node = node;
-        this.listing = router.withInstancesWithoutPort();
+        this.listing = Router.create().withFilter(filter).withInstancesWithoutPort();
     }
 
     @Override

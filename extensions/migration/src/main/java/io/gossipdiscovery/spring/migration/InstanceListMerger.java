@@ -1,11 +1,12 @@
 package io.gossipdiscovery.spring.migration;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 
 import org.jspecify.annotations.Nullable;
@@ -306,10 +307,10 @@ final class InstanceListMerger {
          * call yet.
          */
         private void addStandby() {
-            Map<CatalogEntry, Route.Reason> remote = matcher.route.remoteLeftOut();
+            Map<CatalogEntry, InstanceState> remote = matcher.route.remoteLeftOut();
             List<CatalogEntry> standby =
                     remote.keySet().stream()
-                            .filter(it -> remote.get(it) == Route.Reason.STANDBY)
+                            .filter(it -> remote.get(it) == InstanceState.STANDBY)
                             .toList();
             standby.stream()
                     .filter(it -> it.site().equals(standby.get(0).site()))
@@ -357,11 +358,9 @@ final class InstanceListMerger {
          * </ul>
          */
         private boolean isOnlyInDoubt(CatalogEntry entry, boolean isSameProcess) {
-            Route.Reason reason = matcher.route.leftOut().get(entry);
-            return reason == Route.Reason.DEAD
-                    || reason == Route.Reason.NOT_UP
-                            && isSameProcess
-                            && entry.instance().status() == InstanceStatus.STARTING;
+            InstanceState reason = matcher.route.leftOut().get(entry);
+            return reason == InstanceState.DEAD
+                    || reason == InstanceState.STARTING && isSameProcess;
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.migration;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.routing.Route;
+import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 
 import org.jspecify.annotations.Nullable;

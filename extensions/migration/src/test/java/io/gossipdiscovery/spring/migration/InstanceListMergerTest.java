@@ -8,7 +8,9 @@ import static io.gossipdiscovery.model.InstanceStatus.UP;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.catalog.CatalogKeeper;
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -16,7 +18,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
 
 import org.junit.jupiter.api.Test;
@@ -242,12 +243,15 @@ class InstanceListMergerTest {
     }
 
     /** Returns the catalog of a node that has seen all members alive before. */
-    private MemberCatalog catalog() {
+    private CatalogSnapshot catalog() {
         List<Member> alive =
                 members.stream()
                         .map(it -> new Member(it.id(), MemberStatus.ALIVE, 1, it.metadata()))
                         .toList();
-        return MemberCatalog.of(alive).next(alive, members);
+        CatalogKeeper keeper = new CatalogKeeper();
+        keeper.update(alive, 0);
+        keeper.update(members, 0);
+        return keeper.catalog();
     }
 
     private List<String> priorities(ServiceInstance... theirs) {

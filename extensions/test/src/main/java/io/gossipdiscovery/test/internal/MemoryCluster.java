@@ -9,7 +9,6 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.MemoryNetwork;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.test.GossipTestCluster;
 
 import java.time.Duration;
@@ -226,7 +225,8 @@ public final class MemoryCluster implements GossipTestCluster {
                 if (isWhole) {
                     Catalog catalog = node.catalog();
                     catalog.services().stream()
-                            .flatMap(service -> catalog.dead(service).stream())
+                            .flatMap(service -> catalog.all(service).stream())
+                            .filter(it -> !it.isAnnounced() && !it.isHeld())
                             .forEach(
                                     it -> seen.put(it.instance().key() + " (dead)", it.instance()));
                 }
@@ -256,10 +256,10 @@ public final class MemoryCluster implements GossipTestCluster {
         var catalog = node.catalog();
         for (String service : catalog.services()) {
             for (CatalogEntry listing : catalog.all(service)) {
-                if (listing.isHeld()) {
-                    continue; // Skip instances that come from a bridge or another site.
+                if (listing.isHeld() || !listing.isAnnounced()) {
+                    continue; // Only what live members say about themselves is compared.
                 }
-                String suspicion = listing.status() == MemberStatus.ALIVE ? "" : " (suspect)";
+                String suspicion = listing.state().mayHaveStopped() ? " (suspect)" : "";
                 seen.put(
                         listing.node() + " " + listing.instance().key() + suspicion,
                         listing.instance());

@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.ServiceInstancesChangedEvent;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -45,7 +46,11 @@ class LastResortTest {
 
         cluster.partition(0);
 
-        await().atMost(LIMIT).until(() -> node.catalog().all("prices").isEmpty());
+        await().atMost(LIMIT)
+                .until(
+                        () ->
+                                node.catalog().all("prices").stream()
+                                        .noneMatch(CatalogEntry::isAnnounced));
         assertThat(client.getInstances("prices")).hasSize(1);
         assertThat(client.getServices()).contains("prices");
         assertThat(sizes).containsExactly(1);

@@ -123,7 +123,7 @@ final class EndedInstances {
     void heldChanged(List<CatalogEntry> gone, List<CatalogEntry> added, Instant now) {
         remove(identities(added.stream().map(CatalogEntry::instance).toList()));
         for (CatalogEntry it : gone.subList(0, Math.min(gone.size(), MAX_INSTANCES))) {
-            Cause cause = it.isOrphan() ? Cause.UNKNOWN : Cause.DEREGISTERED;
+            Cause cause = it.isAnnounced() ? Cause.DEREGISTERED : Cause.UNKNOWN;
             end(it.node(), List.of(it.instance()), cause, now, null);
         }
     }

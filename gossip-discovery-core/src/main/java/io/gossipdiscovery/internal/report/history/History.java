@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.report.history;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.internal.report.Explanation;
 import io.gossipdiscovery.internal.report.Explanation.Agreement;
@@ -125,7 +125,7 @@ public final class History implements SwimListener {
      * the catalog. Such a process is not a member, so no membership event reports that it has
      * stopped.
      */
-    public void catalogChanged(MemberCatalog before, MemberCatalog after) {
+    public void catalogChanged(CatalogSnapshot before, CatalogSnapshot after) {
         List<CatalogEntry> gone = before.heldMissingIn(after);
         List<CatalogEntry> added = after.heldMissingIn(before);
         if (!gone.isEmpty() || !added.isEmpty()) {

@@ -2,7 +2,15 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.internal.balancer.CallStatistics;
+import io.gossipdiscovery.internal.balancer.CallStatistics.Outlier;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Ejection;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.ClientView;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.SimilarNames;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.EndedInstance;
@@ -12,14 +20,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.routing.CallStatistics;
-import io.gossipdiscovery.routing.CallStatistics.Outlier;
-import io.gossipdiscovery.routing.Caller;
-import io.gossipdiscovery.routing.Ejection;
-import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.routing.Route.Reason;
-import io.gossipdiscovery.routing.Router;
-import io.gossipdiscovery.routing.Target;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EjectionDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.HolderDescriptor;
@@ -77,7 +77,7 @@ final class ClusterDescriber {
     /** The routing decision for each instance in the catalog. */
     private final Map<Key, Answer> answers = new HashMap<>();
 
-    private final List<CatalogEntry> held = new ArrayList<>();
+    private final List<CatalogEntry> localEntries = new ArrayList<>();
     private final Map<Key, Figures> figures = new LinkedHashMap<>();
 
     /** The instances that stopped in the last hour, keyed by service name, most recent first. */
@@ -116,8 +116,8 @@ final class ClusterDescriber {
         for (String service : catalog.services()) {
             addRoute(service);
             catalog.all(service).stream()
-                    .filter(it -> it.isHeld() && it.site().isEmpty())
-                    .forEach(held::add);
+                    .filter(it -> it.site().isEmpty())
+                    .forEach(localEntries::add);
         }
     }
 
@@ -137,12 +137,12 @@ final class ClusterDescriber {
         Map<Target, CallStatistics> statistics =
                 caller.map(it -> it.statistics(nowNanos)).orElse(Map.of());
         Set<Target> shown = new HashSet<>();
-        BiConsumer<CatalogEntry, @Nullable Reason> add =
+        BiConsumer<CatalogEntry, @Nullable InstanceState> add =
                 (entry, reason) -> {
                     Target target = Target.of(entry.instance());
                     Ejection ejection =
                             caller.flatMap(it -> it.ejection(target, nowNanos)).orElse(null);
-                    answers.put(Key.of(entry), new Answer(reason, ejection));
+                    answers.put(Key.of(entry), new Answer(entry.state(), reason, ejection));
                     CallStatistics seen = statistics.get(target);
                     if (seen != null && shown.add(target)) {
                         // Statistics are kept per address, so report them only for the first entry
@@ -171,7 +171,9 @@ final class ClusterDescriber {
             Ejection ejection = it.getValue().ejection;
             int state =
                     Objects.hash(
-                            it.getValue().reason, ejection == null ? 0 : ejection.sinceNanos());
+                            it.getValue().state,
+                            it.getValue().reason,
+                            ejection == null ? 0 : ejection.sinceNanos());
             hash += it.getKey().hashCode() * state;
         }
         for (Figures it : figures.values()) {
@@ -238,16 +240,22 @@ final class ClusterDescriber {
                             Status status =
                                     running.diagnostics().explain(member.id().address()).status();
                             for (Instance instance : member.instances()) {
-                                services.computeIfAbsent(
-                                                instance.service(), name -> new ArrayList<>())
-                                        .add(describe(member, instance, status));
+                                describe(member, instance, status)
+                                        .ifPresent(
+                                                it ->
+                                                        services.computeIfAbsent(
+                                                                        instance.service(),
+                                                                        name -> new ArrayList<>())
+                                                                .add(it));
                             }
                         });
-        for (CatalogEntry it : held) {
-            services.computeIfAbsent(it.instance().service(), name -> new ArrayList<>())
-                    .add(describe(it.instance().service(), it));
-        }
         Set<NodeId> ids = members.stream().map(Member::id).collect(Collectors.toSet());
+        for (CatalogEntry it : localEntries) {
+            if (it.isHeld() || !ids.contains(it.node())) {
+                services.computeIfAbsent(it.instance().service(), name -> new ArrayList<>())
+                        .add(describe(it.instance().service(), it));
+            }
+        }
         ended.forEach(
                 (service, all) -> {
                     List<InstanceDescriptor> instances =
@@ -255,6 +263,10 @@ final class ClusterDescriber {
                     all.stream()
                             .filter(it -> it.cause() == Cause.DIED || it.cause() == Cause.REPLACED)
                             .filter(it -> !ids.contains(it.node()))
+                            .filter(
+                                    it ->
+                                            !answers.containsKey(
+                                                    new Key(it.node(), it.instance().key())))
                             .filter(it -> !InstanceDescriptor.wasRestarted(it, instances, all))
                             .map(InstanceDescriptor::of)
                             .toList()
@@ -351,7 +363,7 @@ final class ClusterDescriber {
 
     static ServiceState state(
             List<InstanceDescriptor> instances, @Nullable Instant lastEnd, @Nullable Tries tried) {
-        if (instances.stream().anyMatch(it -> it.state().isReplying() && it.callable())) {
+        if (instances.stream().anyMatch(it -> !it.state().mayHaveStopped() && it.callable())) {
             return ServiceState.CALLABLE;
         }
         if (tried != null
@@ -371,27 +383,34 @@ final class ClusterDescriber {
     }
 
     private static boolean runs(InstanceDescriptor instance) {
-        return instance.state() != InstanceDisplayState.DEAD;
+        return instance.state() != InstanceState.DEAD;
     }
 
-    private InstanceDescriptor describe(Member member, Instance instance, Status status) {
-        InstanceDisplayState state = InstanceDisplayState.of(member, instance, status.evidence());
-        Instant since = state.isOfNode() ? status.since() : status.instances().get(instance.key());
-        return describe(instance.service(), member.id(), instance, state, since, null);
+    /**
+     * Returns empty if the member is newer than the catalog, which does not have the instance yet.
+     */
+    private Optional<InstanceDescriptor> describe(Member member, Instance instance, Status status) {
+        Optional<InstanceState> known =
+                member.status() == MemberStatus.DEAD
+                        ? Optional.of(InstanceState.DEAD)
+                        : Optional.ofNullable(answers.get(new Key(member.id(), instance.key())))
+                                .map(Answer::state);
+        return known.map(
+                state -> {
+                    boolean isOfNode = state.mayHaveStopped() || state == InstanceState.FLAPPING;
+                    Instant since =
+                            isOfNode ? status.since() : status.instances().get(instance.key());
+                    return describe(instance.service(), member.id(), instance, state, since, null);
+                });
     }
 
-    private InstanceDescriptor describe(String askedName, CatalogEntry held) {
+    private InstanceDescriptor describe(String askedName, CatalogEntry entry) {
         Optional<Member> member =
-                members.stream().filter(it -> it.id().equals(held.node())).findAny();
-        String name = member.map(Member::name).orElse(held.node().address().toString());
-        HolderDescriptor holder = new HolderDescriptor(name, held.isOrphan());
-        return describe(
-                askedName,
-                held.node(),
-                held.instance(),
-                InstanceDisplayState.of(held),
-                null,
-                holder);
+                members.stream().filter(it -> it.id().equals(entry.node())).findAny();
+        String name = member.map(Member::name).orElse(entry.node().address().toString());
+        HolderDescriptor holder =
+                entry.isHeld() ? new HolderDescriptor(name, !entry.isAnnounced()) : null;
+        return describe(askedName, entry.node(), entry.instance(), entry.state(), null, holder);
     }
 
     /**
@@ -402,7 +421,7 @@ final class ClusterDescriber {
             String askedName,
             NodeId node,
             Instance instance,
-            InstanceDisplayState known,
+            InstanceState known,
             @Nullable Instant knownSince,
             @Nullable HolderDescriptor holder) {
         Answer answer = answers.get(new Key(node, instance.key()));
@@ -410,11 +429,13 @@ final class ClusterDescriber {
                 answer == null || answer.ejection == null ? null : ejection(answer.ejection);
         Figures called = figures.get(new Key(node, instance.key()));
         Outlier outlier = called == null ? null : called.seen.outlier().orElse(null);
-        InstanceDisplayState state = known.with(ejected != null, outlier != null);
+        InstanceState state = known;
         Instant since = knownSince;
-        if (state == InstanceDisplayState.EJECTED && ejected != null) {
+        if (ejected != null && !known.mayHaveStopped() && known != InstanceState.FLAPPING) {
+            state = InstanceState.EJECTED;
             since = ejected.since();
-        } else if (state == InstanceDisplayState.OUTLIER && outlier != null) {
+        } else if (outlier != null && known == InstanceState.UP) {
+            state = InstanceState.OUTLIER;
             since = instant(outlier.sinceNanos());
         }
         return new InstanceDescriptor(
@@ -457,7 +478,8 @@ final class ClusterDescriber {
      * @param ejection the connection failures for which the instance is excluded from load
      *     balancing, or null
      */
-    private record Answer(@Nullable Reason reason, @Nullable Ejection ejection) {}
+    private record Answer(
+            InstanceState state, @Nullable InstanceState reason, @Nullable Ejection ejection) {}
 
     private record Figures(CatalogEntry entry, CallStatistics seen) {}
 }

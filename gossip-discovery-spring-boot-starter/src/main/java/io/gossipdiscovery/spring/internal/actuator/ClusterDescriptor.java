@@ -1,7 +1,9 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.balancer.CallStatistics;
 import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.internal.report.Explanation;
@@ -15,8 +17,6 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeMetadata;
-import io.gossipdiscovery.routing.CallStatistics;
-import io.gossipdiscovery.routing.Route.Reason;
 import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.EndDescriptor;
 
 import org.jspecify.annotations.Nullable;
@@ -139,10 +139,10 @@ public record ClusterDescriptor(
             String version,
             Map<String, String> metadata,
             String node,
-            InstanceDisplayState state,
+            InstanceState state,
             @Nullable Instant since,
             boolean callable,
-            @Nullable Reason reason,
+            @Nullable InstanceState reason,
             @Nullable InstanceStatus override,
             @Nullable EjectionDescriptor ejection,
             @Nullable EndDescriptor ended,
@@ -157,7 +157,7 @@ public record ClusterDescriptor(
                     instance.version(),
                     instance.metadata(),
                     dead.node().address().toString(),
-                    InstanceDisplayState.DEAD,
+                    InstanceState.DEAD,
                     dead.at(),
                     false,
                     null,

@@ -2,13 +2,13 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.SiteLink;
-import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.routing.Route.Reason;
 
 import org.jspecify.annotations.Nullable;
 
@@ -133,17 +133,19 @@ public record SitesDescriptor(
             boolean failover,
             boolean ingress,
             long instances,
-            Map<Reason, Long> leftOut) {
+            Map<InstanceState, Long> leftOut) {
         static ImportDescriptor of(String name, Catalog catalog, Function<String, Route> routes) {
             List<CatalogEntry> all = catalog.all(name);
             Instance first = all.get(0).instance();
             boolean failsOver = any(all, Instance.Remote::isFailover);
             Route route = routes.apply(failsOver ? first.service() : name);
-            Map<Reason, Long> leftOut = new TreeMap<>();
-            Map<CatalogEntry, Reason> reasons = failsOver ? route.remoteLeftOut() : route.leftOut();
+            Map<InstanceState, Long> leftOut = new TreeMap<>();
+            Map<CatalogEntry, InstanceState> reasons =
+                    failsOver ? route.remoteLeftOut() : route.leftOut();
             // Instances that are imported for failover get no calls until the service fails over.
             // The Route gives no reason for leaving them out, so report them as STANDBY.
-            Reason otherwise = failsOver && route.failover().isEmpty() ? Reason.STANDBY : null;
+            InstanceState otherwise =
+                    failsOver && route.failover().isEmpty() ? InstanceState.STANDBY : null;
             for (CatalogEntry entry : all) {
                 Optional.ofNullable(reasons.getOrDefault(entry, otherwise))
                         .ifPresent(

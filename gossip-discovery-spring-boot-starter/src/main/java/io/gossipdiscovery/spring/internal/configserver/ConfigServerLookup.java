@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.internal.configserver;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.internal.node.InitialViewWaiter;
@@ -113,7 +112,7 @@ public final class ConfigServerLookup
         }
         try {
             Catalog catalog = catalog(settings.get(), service);
-            return new ServiceInstances().of(service, Router.create().route(catalog, service));
+            return new ServiceInstances().of(service, catalog.route(service));
         } catch (IOException e) {
             IllegalStateException unknown =
                     new IllegalStateException(

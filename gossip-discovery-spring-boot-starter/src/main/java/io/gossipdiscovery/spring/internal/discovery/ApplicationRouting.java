@@ -1,8 +1,8 @@
 package io.gossipdiscovery.spring.internal.discovery;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.routing.Router;
+import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 
 import java.util.Map;
@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  */
 public final class ApplicationRouting {
     private final GossipDiscoveryClient client;
+    private final Router router;
 
     /**
      * The load balancing state of each called service, keyed by service name. There is one entry
@@ -32,6 +33,7 @@ public final class ApplicationRouting {
      */
     public ApplicationRouting(GossipDiscoveryClient client) {
         this.client = client;
+        this.router = Router.create().withFilter(client.filter());
     }
 
     public GossipDiscoveryClient client() {
@@ -43,7 +45,7 @@ public final class ApplicationRouting {
      * calls into account.
      */
     public Router router() {
-        return client.router();
+        return router;
     }
 
     /** Makes the state of a load balancer visible to the actuator. */

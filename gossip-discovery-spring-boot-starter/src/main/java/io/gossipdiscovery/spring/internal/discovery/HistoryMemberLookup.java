@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.internal.discovery;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeMetadata;
 
 import java.util.List;
@@ -32,7 +33,9 @@ public final class HistoryMemberLookup {
     public static Optional<Member> of(GossipDiscovery node, CatalogEntry entry) {
         if (entry.isHeld()) {
             NodeMetadata only = new NodeMetadata(1, new TreeMap<>(), List.of(entry.instance()));
-            return Optional.of(new Member(entry.node(), entry.status(), 0, Optional.of(only)));
+            MemberStatus status =
+                    entry.state().mayHaveStopped() ? MemberStatus.SUSPECT : MemberStatus.ALIVE;
+            return Optional.of(new Member(entry.node(), status, 0, Optional.of(only)));
         }
         return node.members().stream().filter(it -> it.id().equals(entry.node())).findAny();
     }

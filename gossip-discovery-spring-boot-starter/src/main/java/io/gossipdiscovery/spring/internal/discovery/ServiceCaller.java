@@ -1,13 +1,13 @@
 package io.gossipdiscovery.spring.internal.discovery;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.routing.Caller;
+import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Failover;
 import io.gossipdiscovery.routing.Priority;
-import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.routing.Router;
-import io.gossipdiscovery.routing.Target;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.Choice;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.LoadBalancer;
@@ -187,7 +187,7 @@ public final class ServiceCaller {
             return route; // The load balancer's instances did not come from this route.
         }
         useGossip(catalog);
-        return caller.explain(route, nowNanos);
+        return Router.explain(route, caller, nowNanos);
     }
 
     /**
@@ -195,6 +195,9 @@ public final class ServiceCaller {
      * the local instances come from another registry.
      */
     public Optional<Failover> failover(Catalog catalog, long nowNanos) {
-        return caller.explain(route(catalog, nowNanos), nowNanos).failover();
+        if (source instanceof Route) {
+            useGossip(catalog);
+        }
+        return caller.traffic(nowNanos).failover();
     }
 }

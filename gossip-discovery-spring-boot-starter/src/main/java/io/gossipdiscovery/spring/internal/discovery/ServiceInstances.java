@@ -1,8 +1,8 @@
 package io.gossipdiscovery.spring.internal.discovery;
 
+import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ServiceName;
-import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 
 import org.springframework.cloud.client.ServiceInstance;

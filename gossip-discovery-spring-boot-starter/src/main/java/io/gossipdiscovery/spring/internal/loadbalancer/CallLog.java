@@ -2,13 +2,14 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.CallerEvent;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.internal.report.HistoryEntry.Kind;
-import io.gossipdiscovery.routing.Caller;
-import io.gossipdiscovery.routing.CallerEvent;
-import io.gossipdiscovery.routing.ConnectionFailure;
-import io.gossipdiscovery.routing.Target;
 import io.gossipdiscovery.spring.internal.discovery.HistoryMemberLookup;
 import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
@@ -27,8 +28,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /**
- * Reports load balancing events for one service, such as ejections and failovers, to the log, to
- * the node's diagnostics and to the failure detector. Thread-safe.
+ * Connects the load balancer of one service to the node. It reports events such as ejections and
+ * failovers to the log and to the failure detector, and lets the node run the port checks.
+ * Thread-safe.
  */
 public final class CallLog {
     private static final Logger log = LoggerFactory.getLogger(CallLog.class);
@@ -39,6 +41,7 @@ public final class CallLog {
     private final NodeLifecycle node;
     private final String service;
     private final Caller<?> caller;
+    private final PortChecks.Balancer balancer;
     private final AtomicLong probedNanos = new AtomicLong(System.nanoTime() - PROBE_INTERVAL_NANOS);
 
     /**
@@ -47,22 +50,50 @@ public final class CallLog {
      */
     private final AtomicReference<@Nullable RunningNode> watchedBy = new AtomicReference<>();
 
-    public CallLog(NodeLifecycle node, ServiceCaller caller) {
+    /** The port checks that the node was last told about. */
+    private volatile List<Caller.Check> wantedChecks = List.of();
+
+    public CallLog(NodeLifecycle node, ServiceCaller caller, ConnectionCheck connection) {
         this.node = node;
         this.service = caller.service();
         this.caller = caller.caller();
+        this.balancer =
+                new PortChecks.Balancer(service, this.caller, it -> check(it, caller, connection));
+    }
+
+    private boolean check(
+            Caller.Check request, ServiceCaller instances, ConnectionCheck connection) {
+        long startNanos = System.nanoTime();
+        // A failed TLS handshake with one instance can trigger checks of the others. If this
+        // instance does not use TLS, a handshake would always fail, so test only the TCP
+        // connection.
+        boolean skipsHandshake =
+                request.seen() == ConnectionFailure.TLS
+                        && instances.isPlaintextAmongTls(request.target());
+        Optional<ConnectionFailure> failure =
+                connection.check(
+                        request.target(),
+                        skipsHandshake ? ConnectionFailure.BROKEN : request.seen());
+        caller.checked(request, failure, startNanos, System.nanoTime());
+        update();
+        return failure.isEmpty();
     }
 
     /**
-     * Registers the {@link Caller} with the running node's diagnostics if necessary, and logs its
-     * pending events.
+     * Adds the load balancer to the running node if necessary, passes on its requests for port
+     * checks, and logs its pending events.
      */
     void update() {
         RunningNode running = node.runningNode().orElse(null);
         if (running != null
                 && watchedBy.get() != running
                 && watchedBy.getAndSet(running) != running) {
-            running.diagnostics().addCaller(service, caller);
+            running.diagnostics().add(balancer);
+        }
+        List<Caller.Check> wanted = caller.wantedChecks();
+        if (running != null && wanted != wantedChecks) {
+            wantedChecks = wanted;
+            running.diagnostics().startChecksSoon();
         }
         caller.takeEvents().forEach(this::add);
     }
@@ -176,7 +207,7 @@ public final class CallLog {
      */
     private Optional<CatalogEntry> find(Target target) {
         Catalog catalog = node.catalog();
-        return Stream.of(catalog.all(service), catalog.dead(service), catalog.remote(service))
+        return Stream.of(catalog.all(service), catalog.remote(service))
                 .flatMap(List::stream)
                 .filter(entry -> Target.of(entry.instance()).equals(target))
                 .findFirst();

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.routing.Call;
-import io.gossipdiscovery.routing.Caller;
-import io.gossipdiscovery.routing.ConnectionFailure;
-import io.gossipdiscovery.routing.Outcome;
-import io.gossipdiscovery.routing.Target;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
 
 import org.jspecify.annotations.Nullable;
@@ -26,9 +26,8 @@ import java.net.URI;
 import java.util.Objects;
 
 /**
- * Tells the {@link Caller} of one service when each call starts and how it ends, and runs the
- * connection checks that the caller requests. Runs on the threads that make the calls, and never
- * blocks them.
+ * Tells the {@link Caller} of one service when each call starts and how it ends. Runs on the
+ * threads that make the calls, and never blocks them.
  */
 public final class CallReporter implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
     private static final boolean HAS_WEB_MVC =
@@ -38,7 +37,6 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
 
     private final ServiceCaller service;
     private final Caller<ServiceInstance> caller;
-    private final ConnectionCheck check;
     private final CallLog log;
     private final @Nullable ConnectRetry connectRetry;
     private final LoadBalancerClientFactory loadBalancers;
@@ -51,13 +49,11 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
      */
     public CallReporter(
             ServiceCaller service,
-            ConnectionCheck check,
             CallLog log,
             @Nullable ConnectRetry connectRetry,
             LoadBalancerClientFactory loadBalancers) {
         this.service = service;
         this.caller = service.caller();
-        this.check = check;
         this.log = log;
         this.connectRetry = connectRetry;
         this.loadBalancers = loadBalancers;
@@ -94,7 +90,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         } else {
             running.put(request, caller.start(instance, now));
         }
-        follow(now);
+        log.update();
     }
 
     @Override
@@ -151,7 +147,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         if (outcome == Outcome.TIMEOUT) {
             log.timedOut(ServiceCaller.targetOf(call.instance()), now);
         }
-        follow(now);
+        log.update();
     }
 
     /** Records an attempt that failed with an exception. */
@@ -170,7 +166,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         }
         long now = System.nanoTime();
         call.end(failure, now);
-        follow(now);
+        log.update();
         boolean hasSpringRetry = request.getContext() instanceof RetryableRequestContext;
         if (connectRetry != null && failure != ConnectionFailure.BROKEN && !hasSpringRetry) {
             Target failed = ServiceCaller.targetOf(called);
@@ -178,27 +174,8 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         }
     }
 
-    /**
-     * Starts the connection checks that the {@link Caller} has requested, and logs its pending
-     * events.
-     */
-    void follow(long nowNanos) {
-        for (Caller.Check due : caller.startChecks(nowNanos)) {
-            // A failed TLS handshake with one instance can trigger checks of the others. If this
-            // instance does not use TLS, a handshake would always fail, so test only the TCP
-            // connection.
-            boolean skipsHandshake =
-                    due.seen() == ConnectionFailure.TLS
-                            && service.isPlaintextAmongTls(due.target());
-            ConnectionFailure seen = skipsHandshake ? ConnectionFailure.BROKEN : due.seen();
-            check.start(due.target(), seen)
-                    .thenAccept(
-                            failure -> {
-                                long now = System.nanoTime();
-                                caller.checked(due, failure, now);
-                                follow(now);
-                            });
-        }
+    /** Passes on what the {@link Caller} has to report. */
+    void follow() {
         log.update();
     }
 

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.routing.ConnectionFailure;
-import io.gossipdiscovery.routing.Outcome;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Outcome;
 
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.util.ClassUtils;

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.transport.TcpProbe;
-import io.gossipdiscovery.routing.ConnectionFailure;
-import io.gossipdiscovery.routing.Target;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundles;
@@ -13,10 +13,6 @@ import java.net.Socket;
 import java.nio.channels.SocketChannel;
 import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -30,24 +26,8 @@ import javax.net.ssl.SSLSocket;
  * an upload that a gateway's client has aborted.
  */
 public final class ConnectionCheck {
-    /**
-     * Maximum number of concurrent connection checks. Further checks are queued, at most one for
-     * each instance.
-     */
-    private static final int MAX_CHECKS = 16;
-
     /** The read timeout during the TLS handshake. If it elapses, the handshake counts as failed. */
     private static final int HANDSHAKE_MILLIS = 5000;
-
-    /** Runs the checks. The pool needs no shutdown, because idle threads end after one second. */
-    private final ThreadPoolExecutor threads =
-            new ThreadPoolExecutor(
-                    MAX_CHECKS,
-                    MAX_CHECKS,
-                    1,
-                    TimeUnit.SECONDS,
-                    new LinkedBlockingQueue<>(),
-                    ConnectionCheck::newThread);
 
     private final @Nullable SslBundles bundles;
 
@@ -58,32 +38,17 @@ public final class ConnectionCheck {
      */
     public ConnectionCheck(@Nullable SslBundles bundles) {
         this.bundles = bundles;
-        threads.allowCoreThreadTimeOut(true);
     }
 
     /**
-     * Starts a test connection to an instance in the background.
+     * Tries to connect to the instance, which blocks. No failure is reported if this machine has
+     * run out of sockets or ports, or if calls go through a proxy, because the result would say
+     * nothing about the instance.
      *
-     * @param seen the connection failure that the application's HTTP client ran into. If it is
-     *     {@code TLS}, the test includes a TLS handshake
-     * @return a future with the failure of the test connection, which is empty if it succeeded. The
-     *     future never completes exceptionally
+     * @param seen how the application's HTTP client has failed. If it is {@code TLS}, the check
+     *     includes a handshake
      */
-    CompletableFuture<Optional<ConnectionFailure>> start(Target address, ConnectionFailure seen) {
-        try {
-            return CompletableFuture.supplyAsync(() -> check(address, seen), threads)
-                    .exceptionally(e -> Optional.of(seen));
-        } catch (OutOfMemoryError noThread) {
-            return CompletableFuture.completedFuture(Optional.of(seen));
-        }
-    }
-
-    /**
-     * Tries to connect to the instance. No failure is reported if this machine has run out of
-     * sockets or ports, or if calls go through a proxy, because the result would say nothing about
-     * the instance.
-     */
-    private Optional<ConnectionFailure> check(Target address, ConnectionFailure seen) {
+    Optional<ConnectionFailure> check(Target address, ConnectionFailure seen) {
         if (TcpProbe.isBehindProxy(address.host(), address.port(), false)
                 || TcpProbe.isBehindProxy(address.host(), address.port(), true)) {
             return Optional.empty();
@@ -153,11 +118,5 @@ public final class ConnectionCheck {
 
     private static TcpProbe connect(Target address) {
         return new TcpProbe(address.host(), address.port(), TcpProbe.USUAL_TIMEOUT);
-    }
-
-    private static Thread newThread(Runnable work) {
-        Thread thread = new Thread(work, "gossip-connection-check");
-        thread.setDaemon(true);
-        return thread;
     }
 }

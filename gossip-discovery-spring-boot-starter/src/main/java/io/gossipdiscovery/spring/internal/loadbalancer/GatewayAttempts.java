@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.routing.ConnectionFailure;
-import io.gossipdiscovery.routing.Target;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Target;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.routing.Caller;
-import io.gossipdiscovery.routing.Offer;
-import io.gossipdiscovery.routing.Target;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Offer;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
 import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup.Query;
 
@@ -130,7 +130,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
                                     .choose(instances, question.tried, now)
                                     .map(List::of)
                                     .orElse(List.of());
-                    reporter.follow(now);
+                    reporter.follow();
                     return chosen;
                 });
     }

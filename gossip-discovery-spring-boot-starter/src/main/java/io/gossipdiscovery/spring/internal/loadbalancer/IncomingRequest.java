@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.routing.Outcome;
+import io.gossipdiscovery.internal.balancer.Outcome;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;

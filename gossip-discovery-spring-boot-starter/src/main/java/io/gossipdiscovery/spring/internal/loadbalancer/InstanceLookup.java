@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import io.gossipdiscovery.internal.balancer.Offer;
 import io.gossipdiscovery.routing.Candidate;
-import io.gossipdiscovery.routing.Offer;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
 import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.routing.Call;
+import io.gossipdiscovery.internal.balancer.Call;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.routing.Target;
+import io.gossipdiscovery.internal.balancer.Target;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.loadbalancer.Request;

@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
 
 import org.junit.jupiter.api.Test;
@@ -12,9 +13,9 @@ import java.util.Map;
 class ServiceStateTest {
     @Test
     void aServiceIsCallableOnlyIfAnInstanceThatGetsCallsReplies() {
-        assertThat(state(called(InstanceDisplayState.SUSPECT), called(InstanceDisplayState.FROZEN)))
+        assertThat(state(called(InstanceState.SUSPECT), called(InstanceState.UNREACHABLE)))
                 .isEqualTo("NO_REPLY");
-        assertThat(state(called(InstanceDisplayState.SUSPECT), called(InstanceDisplayState.UP)))
+        assertThat(state(called(InstanceState.SUSPECT), called(InstanceState.UP)))
                 .isEqualTo("CALLABLE");
     }
 
@@ -22,7 +23,7 @@ class ServiceStateTest {
         return ClusterDescriber.state(List.of(instances), null, null).name();
     }
 
-    private static InstanceDescriptor called(InstanceDisplayState state) {
+    private static InstanceDescriptor called(InstanceState state) {
         return new InstanceDescriptor(
                 "stock-1",
                 "10.0.0.7",

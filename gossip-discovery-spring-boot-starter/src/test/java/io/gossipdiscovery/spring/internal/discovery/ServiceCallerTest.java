@@ -2,10 +2,10 @@ package io.gossipdiscovery.spring.internal.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-import io.gossipdiscovery.routing.Router;
-import io.gossipdiscovery.routing.Target;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.LoadBalancer;
 
 import org.junit.jupiter.api.Test;

@@ -1,18 +1,18 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import static io.gossipdiscovery.routing.ConnectionFailure.BROKEN;
-import static io.gossipdiscovery.routing.ConnectionFailure.REFUSED;
-import static io.gossipdiscovery.routing.ConnectionFailure.TIMED_OUT;
-import static io.gossipdiscovery.routing.ConnectionFailure.TLS;
-import static io.gossipdiscovery.routing.ConnectionFailure.UNKNOWN_HOST;
+import static io.gossipdiscovery.internal.balancer.ConnectionFailure.BROKEN;
+import static io.gossipdiscovery.internal.balancer.ConnectionFailure.REFUSED;
+import static io.gossipdiscovery.internal.balancer.ConnectionFailure.TIMED_OUT;
+import static io.gossipdiscovery.internal.balancer.ConnectionFailure.TLS;
+import static io.gossipdiscovery.internal.balancer.ConnectionFailure.UNKNOWN_HOST;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.routing.ConnectionFailure;
-import io.gossipdiscovery.routing.Outcome;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.netty.channel.ConnectTimeoutException;
 

@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossipdiscovery.routing.Target;
+import io.gossipdiscovery.internal.balancer.Target;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.routing.Target;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.internal.report.PrometheusTargets;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
-import io.gossipdiscovery.routing.Route;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.discovery.SingleNode;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
@@ -125,7 +125,7 @@ class OtherSitesTest {
                         client.apply("http://cart/").equals("far")
                                 && routing.route(node.catalog(), "cart", System.nanoTime())
                                         .remoteLeftOut()
-                                        .containsValue(Route.Reason.EJECTED));
+                                        .containsValue(InstanceState.EJECTED));
     }
 
     @Test

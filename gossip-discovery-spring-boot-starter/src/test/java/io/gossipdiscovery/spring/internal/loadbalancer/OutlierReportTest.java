@@ -6,13 +6,13 @@ import static org.awaitility.Awaitility.await;
 import com.jayway.jsonpath.DocumentContext;
 import com.jayway.jsonpath.JsonPath;
 
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.routing.Call;
-import io.gossipdiscovery.routing.Caller;
-import io.gossipdiscovery.routing.Outcome;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.Settings;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;

@@ -3,9 +3,9 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.routing.Call;
-import io.gossipdiscovery.routing.Caller;
-import io.gossipdiscovery.routing.Target;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Target;
 
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.DefaultServiceInstance;

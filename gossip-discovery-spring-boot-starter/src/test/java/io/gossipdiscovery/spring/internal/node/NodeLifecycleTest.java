@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.catalog.MemberCatalog;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.Settings;
@@ -34,7 +33,7 @@ class NodeLifecycleTest {
     void aNodeThatWasNeverStartedHasAnEmptyCatalog() {
         assertThat(node.isRunning()).isFalse();
         assertThat(node.running()).isEmpty();
-        assertThat(node.catalog()).isSameAs(MemberCatalog.EMPTY);
+        assertThat(node.catalog().services()).isEmpty();
     }
 
     @Test

@@ -4,11 +4,11 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.ServiceName;
-import io.gossipdiscovery.routing.Router;
 
 import org.jspecify.annotations.Nullable;
 

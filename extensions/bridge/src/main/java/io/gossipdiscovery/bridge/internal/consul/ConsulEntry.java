@@ -3,9 +3,9 @@ package io.gossipdiscovery.bridge.internal.consul;
 import io.gossipdiscovery.bridge.internal.runtime.RemoteInstances;
 import io.gossipdiscovery.bridge.internal.runtime.ServiceAliases;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.MemberStatus;
-import io.gossipdiscovery.routing.Route;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ record ConsulEntry(
         Instance instance,
         List<String> tags,
         Optional<String> site,
-        Route.@Nullable Reason leftOut) {
+        @Nullable InstanceState leftOut) {
     /**
      * Returns the entries of a service: first the instances that receive calls, and then the
      * excluded instances whose nodes are not dead. Instances of other sites are listed only while
@@ -43,7 +43,7 @@ record ConsulEntry(
         route.leftOut()
                 .forEach(
                         (it, reason) -> {
-                            if (it.status() != MemberStatus.DEAD) {
+                            if (it.isAnnounced() || it.isHeld()) {
                                 of(service, it, tags, reason).addTo(all);
                             }
                         });
@@ -51,7 +51,7 @@ record ConsulEntry(
     }
 
     private static ConsulEntry of(
-            String service, CatalogEntry it, ServiceAliases tags, Route.@Nullable Reason leftOut) {
+            String service, CatalogEntry it, ServiceAliases tags, @Nullable InstanceState leftOut) {
         return new ConsulEntry(
                 service,
                 RemoteInstances.shown(service, it.instance()),

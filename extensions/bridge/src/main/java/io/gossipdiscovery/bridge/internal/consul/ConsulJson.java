@@ -4,9 +4,9 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
+import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.routing.Route;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -91,7 +91,7 @@ record ConsulJson(String datacenter) {
      * check, because Traefik reloads its services only when a check changes.
      */
     JsonObject check(ConsulEntry entry) {
-        Route.Reason reason = entry.leftOut();
+        InstanceState reason = entry.leftOut();
         JsonObject json = new JsonObject();
         json.addProperty("Node", entry.node());
         json.addProperty("CheckID", "service:" + entry.instance().id());

@@ -2,11 +2,11 @@ package io.gossipdiscovery.bridge.internal.consul;
 
 import io.gossipdiscovery.bridge.internal.runtime.ServiceAliases;
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.ServiceName;
-import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.routing.Router;
 
 import org.jspecify.annotations.Nullable;
 

@@ -8,9 +8,9 @@ import io.gossipdiscovery.bridge.internal.runtime.RemoteInstances;
 import io.gossipdiscovery.bridge.internal.runtime.ServiceAliases;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ServiceName;
-import io.gossipdiscovery.routing.Router;
 
 import org.jspecify.annotations.Nullable;
 

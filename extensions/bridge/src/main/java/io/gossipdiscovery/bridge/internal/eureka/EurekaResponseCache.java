@@ -13,12 +13,11 @@ import io.gossipdiscovery.bridge.internal.runtime.RemoteInstances;
 import io.gossipdiscovery.bridge.internal.runtime.ServiceAliases;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.PortStatus;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.routing.Router;
 import io.netty.util.NetUtil;
 
 import org.jspecify.annotations.Nullable;
@@ -58,7 +57,6 @@ final class EurekaResponseCache {
 
     private final GossipDiscovery node;
     private final DnsCache names;
-    private final Router router = Router.create();
     private final Map<Key, Response> kept = new HashMap<>();
     private final Map<EurekaField, ServiceAliases> vips =
             Map.of(
@@ -262,7 +260,7 @@ final class EurekaResponseCache {
      */
     private List<Listed> listed(Catalog from, String service) {
         remember(from);
-        Route route = router.route(from, service.toLowerCase(Locale.ROOT));
+        Route route = from.route(service.toLowerCase(Locale.ROOT));
         List<Listed> all = new ArrayList<>();
         route.entries().forEach(it -> all.add(new Listed(service, it, InstanceStatus.UP)));
         route.leftOut()
@@ -270,13 +268,12 @@ final class EurekaResponseCache {
                         (entry, reason) -> {
                             boolean staysUp =
                                     entry.isHeld()
-                                            ? reason == Route.Reason.NO_PORT
-                                            : from.portChecks().get(entry.instance())
-                                                    == PortStatus.ANSWERING;
+                                            ? reason == InstanceState.NO_PORT
+                                            : entry.isAnswering();
                             if (entry.isUp() && staysUp) {
                                 all.add(new Listed(service, entry, InstanceStatus.UP));
-                            } else if (reason != Route.Reason.DEAD
-                                    && reason != Route.Reason.UNREACHABLE) {
+                            } else if (reason != InstanceState.DEAD
+                                    && reason != InstanceState.UNREACHABLE) {
                                 all.add(
                                         new Listed(
                                                 service, entry, notUp(entry.instance().status())));

@@ -60,7 +60,7 @@ public final class ClusterRegistrations {
     public static Collection<Instance> withClients(ClusterNode node) {
         Map<Instance.Key, Instance> all = new HashMap<>();
         for (CatalogEntry entry : clients(node.catalog())) {
-            if (!entry.isOrphan() && !entry.node().equals(node.self())) {
+            if (entry.isAnnounced() && !entry.node().equals(node.self())) {
                 all.put(entry.instance().key(), entry.instance());
             }
         }
@@ -76,7 +76,8 @@ public final class ClusterRegistrations {
         return catalog.all(key.service()).stream()
                 .anyMatch(
                         it ->
-                                it.instance().id().equals(key.id())
+                                (it.isAnnounced() || it.isHeld())
+                                        && it.instance().id().equals(key.id())
                                         && !EurekaRegistration.isMarked(it));
     }
 
@@ -167,7 +168,7 @@ public final class ClusterRegistrations {
     /** Returns whether a Eureka client is renewing its lease on time at another bridge. */
     boolean isRenewedElsewhere(Instance.Key key) {
         return client(key)
-                .filter(it -> !it.node().equals(node.self()) && !it.isOrphan() && !isOverdue(it))
+                .filter(it -> !it.node().equals(node.self()) && it.isAnnounced() && !isOverdue(it))
                 .isPresent();
     }
 }

@@ -29,12 +29,12 @@ final class MemberClients {
     Optional<Instance> memberInstanceOf(Instance client) {
         List<CatalogEntry> all = node.catalog().all(client.service());
         // The catalog lists the members' own instances before the held ones.
-        if (all.isEmpty() || all.get(0).isHeld()) {
+        if (all.isEmpty() || all.get(0).isHeld() || !all.get(0).isAnnounced()) {
             return Optional.empty();
         }
         String ip = EurekaRegistration.unpack(client).get(EurekaField.IP);
         return all.stream()
-                .takeWhile(it -> !it.isHeld())
+                .takeWhile(it -> !it.isHeld() && it.isAnnounced())
                 .map(CatalogEntry::instance)
                 .filter(
                         own ->

@@ -258,7 +258,7 @@ public final class Registry {
     public void catalogChanged() {
         List.copyOf(leases.values()).forEach(this::reconcile);
         for (CatalogEntry entry : cluster.clients()) {
-            if (entry.isOrphan() && !leases.containsKey(entry.instance().key())) {
+            if (!entry.isAnnounced() && !leases.containsKey(entry.instance().key())) {
                 ifPossible(() -> start(entry.instance(), SWITCH_SECONDS));
             }
         }

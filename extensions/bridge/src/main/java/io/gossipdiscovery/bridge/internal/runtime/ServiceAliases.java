@@ -2,10 +2,10 @@ package io.gossipdiscovery.bridge.internal.runtime;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.routing.Router;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -153,7 +153,10 @@ class EurekaApiTest {
         awaitText(bridge, "GET vips/stock", "\"UP_3_\"");
 
         network.partition(Set.of(members.get(2).self().address()));
-        await().until(() -> !first.catalog().dead("stock").isEmpty());
+        await().until(
+                        () ->
+                                first.catalog().all("stock").stream()
+                                        .anyMatch(it -> !it.isAnnounced()));
         awaitText(bridge, "GET vips/stock", "\"UP_3_\"");
 
         members.get(2).close();

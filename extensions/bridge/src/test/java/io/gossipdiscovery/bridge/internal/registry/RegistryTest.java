@@ -13,7 +13,6 @@ import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
 import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
-import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -251,7 +250,7 @@ class RegistryTest {
         await().until(
                         () ->
                                 b.node.catalog().all("orders").stream()
-                                        .allMatch(CatalogEntry::isOrphan));
+                                        .allMatch(entry -> !entry.isAnnounced()));
         b.registry.catalogChanged();
         b.pass(90);
 

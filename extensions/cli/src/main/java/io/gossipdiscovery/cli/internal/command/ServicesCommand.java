@@ -2,17 +2,17 @@ package io.gossipdiscovery.cli.internal.command;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.internal.catalog.ClientView;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.ProblemKind;
-import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.routing.Router;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -179,14 +179,13 @@ final class ServicesCommand extends ClusterCommand {
     }
 
     static String called(Route route, CatalogEntry entry) {
-        Route.Reason reason = route.leftOut().getOrDefault(entry, route.remoteLeftOut().get(entry));
+        InstanceState reason =
+                route.leftOut().getOrDefault(entry, route.remoteLeftOut().get(entry));
         if (reason != null) {
             return "no: " + reason.text();
         }
-        if (entry.status() != MemberStatus.ALIVE) {
-            Route.Reason doubt =
-                    entry.site().isEmpty() ? Route.Reason.SUSPECT : Route.Reason.SITE_DISCONNECTED;
-            return "yes, but " + doubt.text();
+        if (entry.state().mayHaveStopped()) {
+            return "yes, but " + entry.state().text();
         }
         return route.isFallback() ? "yes: there is no better one" : "yes";
     }

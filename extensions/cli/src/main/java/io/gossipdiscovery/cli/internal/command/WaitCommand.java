@@ -1,12 +1,12 @@
 package io.gossipdiscovery.cli.internal.command;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.routing.Router;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -215,7 +215,7 @@ final class FixedAddressService {
                         healthFailure.isEmpty() ? InstanceStatus.UP : InstanceStatus.DOWN);
         // Announce the instance, unless another node already announces it with different
         // attributes. The two nodes would otherwise keep overwriting each other's announcement.
-        if (isHeld() || listed().filter(it -> !it.isOrphan() && !isEqual(it)).isEmpty()) {
+        if (isHeld() || listed().filter(it -> it.isAnnounced() && !isEqual(it)).isEmpty()) {
             node.held().hold(instance, holding);
         }
         if (logged != instance.status() && healthFailure.isEmpty()) {
@@ -241,7 +241,7 @@ final class FixedAddressService {
         } else {
             node.held().release(instance.key());
         }
-        if (listed().filter(it -> it.isOrphan() && holdingOf(it) != Holding.UNREACHABLE)
+        if (listed().filter(it -> !it.isAnnounced() && holdingOf(it) != Holding.UNREACHABLE)
                 .isPresent()) {
             // Neither this node nor any other running node can reach the service, so remove it from
             // all catalogs.

@@ -4,7 +4,6 @@ import static io.gossipdiscovery.cli.internal.command.TestCluster.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -101,7 +100,7 @@ class AgentIT {
 
         assertThat(gossip.waitFor()).isZero();
         awaitLeft();
-        await(() -> caller.catalog().all("db").stream().anyMatch(CatalogEntry::isOrphan));
+        await(() -> caller.catalog().all("db").stream().anyMatch(entry -> !entry.isAnnounced()));
         assertThat(folder.resolve("log"))
                 .content()
                 .contains("INFO gossip: The bridge serves consul at 127.0.0.1:")

@@ -8,7 +8,7 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
 import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
-import io.gossipdiscovery.internal.catalog.MemberCatalog;
+import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -108,7 +108,7 @@ class OutageTest {
     @Test
     void aServiceIsDownIfNoInstanceReplies() {
         Catalog catalog =
-                MemberCatalog.of(
+                CatalogKeeper.catalogOf(
                         List.of(
                                 member(1, "cart", MemberStatus.SUSPECT),
                                 member(2, "cart", MemberStatus.ALIVE),
@@ -171,7 +171,7 @@ class OutageTest {
             assertThat(down.code()).isEqualTo(1);
             assertThat(down.out())
                     .startsWith("Nobody can call stock: 0 up")
-                    .containsPattern("stock-2 .* down .* no: it does not accept calls");
+                    .containsPattern("stock-2 .* down .* no: it reports that it is unhealthy");
         }
     }
 }

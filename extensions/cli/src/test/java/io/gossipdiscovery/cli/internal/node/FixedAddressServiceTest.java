@@ -10,11 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.model.MemberStatus;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -99,12 +99,12 @@ class FixedAddressServiceTest {
         assertThat(second.held().all()).hasSize(1);
         IntStream.range(0, 3).forEach(i -> cutOff.update(NO_REPLY));
         await(() -> first.members().stream().anyMatch(it -> it.held().isEmpty()));
-        assertThat(listed(first)).singleElement().matches(it -> it.status() == MemberStatus.ALIVE);
+        assertThat(listed(first)).singleElement().matches(it -> it.state() == InstanceState.UP);
 
         reaches.update(REFUSED);
-        await(() -> listed(second).stream().anyMatch(it -> it.status() == MemberStatus.SUSPECT));
+        await(() -> listed(second).stream().anyMatch(it -> it.state().mayHaveStopped()));
         IntStream.range(0, 2).forEach(i -> reaches.update(REFUSED));
-        await(() -> listed(second).stream().allMatch(CatalogEntry::isOrphan));
+        await(() -> listed(second).stream().allMatch(entry -> !entry.isAnnounced()));
     }
 
     @Test
@@ -114,7 +114,7 @@ class FixedAddressServiceTest {
         earlier.update(ACCEPTED);
         await(() -> listed(second).size() == 1);
         NodeOptions.leave(first);
-        await(() -> listed(second).stream().anyMatch(CatalogEntry::isOrphan));
+        await(() -> listed(second).stream().anyMatch(entry -> !entry.isAnnounced()));
 
         FixedAddressService service = service(second, DB);
         service.update(REFUSED);

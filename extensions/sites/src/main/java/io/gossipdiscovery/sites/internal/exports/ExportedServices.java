@@ -2,13 +2,13 @@ package io.gossipdiscovery.sites.internal.exports;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.SiteLink;
-import io.gossipdiscovery.routing.Route;
-import io.gossipdiscovery.routing.Router;
 import io.gossipdiscovery.sites.internal.link.Ingress;
 import io.gossipdiscovery.sites.internal.link.InstanceGroups;
 import io.gossipdiscovery.sites.internal.link.SharedMetadata;

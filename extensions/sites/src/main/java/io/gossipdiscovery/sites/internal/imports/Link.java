@@ -101,8 +101,6 @@ public final class Link {
                         publish(state);
                         if (report.state() == State.LINKED) {
                             imports.checkReachability(nowNanos);
-                        } else {
-                            imports.releaseUnreachable();
                         }
                     } else if (report.state() == State.CONNECTING
                             && !context.node().joinStatus().isJoining()) {

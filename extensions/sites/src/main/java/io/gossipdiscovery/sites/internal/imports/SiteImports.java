@@ -3,7 +3,6 @@ package io.gossipdiscovery.sites.internal.imports;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.PortStatus;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -196,23 +195,6 @@ final class SiteImports {
     }
 
     /**
-     * Stops announcing the imported instances whose ports this node cannot reach. Call this method
-     * while the link is disconnected, when the other site cannot report which instances have
-     * stopped.
-     *
-     * <p>Nodes that join later do not learn of these instances. Existing nodes keep them, and check
-     * their ports themselves.
-     */
-    void releaseUnreachable() {
-        for (Map.Entry<Instance, PortStatus> check : node.catalog().portChecks().entrySet()) {
-            Instance.Key key = check.getKey().key();
-            if (check.getValue() == PortStatus.UNREACHABLE && imports.containsKey(key)) {
-                node.held().release(key);
-            }
-        }
-    }
-
-    /**
      * Describes the problems with individual imported services, or returns an empty string if there
      * are none.
      */
@@ -252,7 +234,7 @@ final class SiteImports {
 
     private boolean hasOtherSettings(CatalogEntry listed) {
         Instance own = imports.get(listed.instance().key());
-        return own != null && !listed.isOrphan() && !use(own).equals(use(listed.instance()));
+        return own != null && listed.isAnnounced() && !use(own).equals(use(listed.instance()));
     }
 
     private static Optional<List<Boolean>> use(Instance instance) {

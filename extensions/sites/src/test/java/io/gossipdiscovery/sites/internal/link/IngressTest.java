@@ -3,15 +3,16 @@ package io.gossipdiscovery.sites.internal.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.Collections;
+import java.util.Optional;
 
 class IngressTest {
     @ParameterizedTest
@@ -21,9 +22,11 @@ class IngressTest {
         var entry =
                 new CatalogEntry(
                         node,
-                        MemberStatus.ALIVE,
+                        Instance.of("orders", "one", "10.0.0.1", 80),
+                        InstanceState.UP,
+                        true,
                         false,
-                        Instance.of("orders", "one", "10.0.0.1", 80));
+                        Optional.empty());
 
         Instance ingress =
                 new Ingress("https://eu.example.com")

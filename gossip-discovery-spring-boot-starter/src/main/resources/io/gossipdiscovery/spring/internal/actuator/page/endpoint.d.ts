@@ -178,29 +178,37 @@ export interface InstanceDescriptor {
     version: string;
     metadata: Record<string, string>;
     node: string;
-    state: InstanceDisplayState;
+    state: InstanceState;
     since?: Instant;
     callable: boolean;
-    reason?: Reason;
+    reason?: InstanceState;
     override?: InstanceStatus;
     ejection?: EjectionDescriptor;
     ended?: EndDescriptor;
     holder?: HolderDescriptor;
 }
 
-export type InstanceDisplayState =
+export type InstanceState =
     | 'UP'
     | 'STARTING'
-    | 'DRAINING'
+    | 'DOWN'
     | 'OUT_OF_SERVICE'
     | 'UNKNOWN'
-    | 'OUTLIER'
-    | 'EJECTED'
+    | 'OVERDUE'
     | 'FLAPPING'
     | 'SUSPECT'
-    | 'FROZEN'
-    | 'DOWN'
-    | 'DEAD';
+    | 'DRAINING'
+    | 'DEAD'
+    | 'UNCONFIRMED'
+    | 'SITE_DISCONNECTED'
+    | 'UNREACHABLE'
+    | 'NO_PORT'
+    | 'FILTERED'
+    | 'STANDBY'
+    | 'SITE_DRAINED'
+    | 'EJECTED'
+    | 'FAILING'
+    | 'OUTLIER';
 
 export type InstanceStatus =
     | 'UP'
@@ -263,21 +271,6 @@ export type ProblemKind =
     | 'BRIDGE_SELF_PRESERVATION'
     | 'BRIDGE_FULL'
     | 'BRIDGE_OPEN';
-
-export type Reason =
-    | 'FILTERED'
-    | 'NOT_UP'
-    | 'NO_PORT'
-    | 'FLAPPING'
-    | 'SUSPECT'
-    | 'DRAINING'
-    | 'FAILING'
-    | 'DEAD'
-    | 'UNREACHABLE'
-    | 'EJECTED'
-    | 'SITE_DISCONNECTED'
-    | 'SITE_DRAINED'
-    | 'STANDBY';
 
 export interface RejectedSender {
     from: string;

@@ -12,7 +12,11 @@ export interface Member extends Omit<json.MemberDescriptor, 'started' | 'since' 
     disagreesSince?: number;
 }
 
-export interface Instance extends Omit<json.InstanceDescriptor, 'since'> {
+/** The states that an instance itself can have. A suspect is shown as frozen if its member is. */
+export type ShownState = Exclude<json.InstanceState, 'NO_PORT' | 'FILTERED' | 'STANDBY' | 'SITE_DRAINED' | 'FAILING'> | 'FROZEN';
+
+export interface Instance extends Omit<json.InstanceDescriptor, 'since' | 'state'> {
+    state: ShownState;
     service: string; // empty for a member that only calls others
     member: Member;
     name: string; // what links use

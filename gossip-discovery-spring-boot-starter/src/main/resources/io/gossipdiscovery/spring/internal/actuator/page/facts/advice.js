@@ -60,7 +60,7 @@ export function whereToLook(it, { cluster, report }, steps) {
         return [{ isCause: true, text: causeOfHeld(it, it.holder.name) }];
     }
     const cause = { isCause: true, text: likelyCause(it, cluster) };
-    if (!['DEAD', 'SUSPECT', 'FROZEN'].includes(it.state)) {
+    if (!['DEAD', 'SUSPECT', 'FROZEN', 'UNREACHABLE'].includes(it.state)) {
         return [cause];
     }
     return [cause, lookAtZone(it, cluster), lookAtThisNode(report.self, steps)].filter(hint => hint !== undefined);
@@ -71,7 +71,7 @@ export function whereToLook(it, { cluster, report }, steps) {
  * @param {string} holder
  */
 function causeOfHeld({ state, endpoint }, holder) {
-    return state === 'SUSPECT' || state === 'FLAPPING'
+    return ['SUSPECT', 'FLAPPING', 'UNCONFIRMED'].includes(state)
         ? `*The log of ${holder}*, and its machine.`
         : `*The program at ${endpoint}*, and the log of ${holder}, which holds it.`;
 }

@@ -4,7 +4,7 @@ import { STATES } from './states.js';
 import { SECOND, toTime } from './text.js';
 
 /** @import { EndDescriptor, InstanceDescriptor, MemberDescriptor } from '../endpoint.js' */
-/** @import { Cluster, Instance, Member, Report, Row } from '../types.js' */
+/** @import { Cluster, Instance, Member, Report, Row, ShownState } from '../types.js' */
 
 /** The services of a new member may not have arrived yet. If none arrive within this time, it has none. */
 const TIME_TO_ANNOUNCE = 10 * SECOND;
@@ -133,6 +133,7 @@ function nameOf(service, { id }) {
 function readInstance(service, it, member) {
     return {
         ...it,
+        state: it.state === 'SUSPECT' && member.evidence === 'FROZEN' ? 'FROZEN' : /** @type {ShownState} */ (it.state),
         service,
         member,
         name: nameOf(service, it),
@@ -156,9 +157,8 @@ function readInstance(service, it, member) {
  * @returns {Instance}
  */
 function callerAsInstance(member) {
-    const { name, address, status, evidence, since } = member;
-    const suspectState = evidence === 'FROZEN' ? 'FROZEN' : 'SUSPECT';
-    const state = status === 'SUSPECT' ? suspectState : 'UP';
+    const { name, address, status, since } = member;
+    const state = status === 'SUSPECT' ? 'SUSPECT' : 'UP';
     const nothingToCall = { port: 0, secure: false, version: '', metadata: {}, callable: false };
     const instance = readInstance('', { ...nothingToCall, id: name, host: hostOf(address), node: address, state }, member);
     return { ...instance, since };

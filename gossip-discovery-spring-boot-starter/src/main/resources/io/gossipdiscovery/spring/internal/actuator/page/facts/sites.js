@@ -27,7 +27,9 @@ const REASONS = {
     FAILING: 'not called, because most calls have failed',
     FILTERED: 'excluded by an InstanceFilter',
     DRAINING: 'draining',
-    NOT_UP: 'not up',
+    STARTING: 'starting',
+    DOWN: 'down',
+    OUT_OF_SERVICE: 'out of service',
     NO_PORT: 'without a port',
 };
 

@@ -3,14 +3,13 @@
 import { whyFewerCalls } from './calls.js';
 import { clock, clockWithSeconds, countOf, duration, listOf, MINUTE, numberWord, toTime } from './text.js';
 
-/** @import { InstanceDisplayState } from '../endpoint.js' */
-/** @import { Instance, State } from '../types.js' */
+/** @import { Instance, ShownState, State } from '../types.js' */
 
 /**
  * All states, from harmless to serious. The shape is the id of a symbol in page.html. A state does not
  * say whether an instance gets calls. Its fields `callable` and `reason` do.
  *
- * @type {Record<InstanceDisplayState, State>}
+ * @type {Record<ShownState, State>}
  */
 export const STATES = {
     UP: { label: 'up', shape: 'up', isUp: true },
@@ -19,10 +18,14 @@ export const STATES = {
     OUT_OF_SERVICE: { label: 'out of service', shape: 'out-of-service', isPlanned: true },
     UNKNOWN: { label: 'unknown status', shape: 'out-of-service', isPlanned: true },
     OUTLIER: { label: 'outlier', shape: 'outlier', isUp: true },
+    OVERDUE: { label: 'overdue', shape: 'suspect' },
+    UNCONFIRMED: { label: 'unconfirmed', shape: 'suspect' },
+    SITE_DISCONNECTED: { label: 'disconnected', shape: 'suspect' },
     EJECTED: { label: 'ejected', shape: 'ejected' },
     FLAPPING: { label: 'flapping', shape: 'flapping' },
     SUSPECT: { label: 'suspect', shape: 'suspect', isNotReplying: true },
     FROZEN: { label: 'frozen', shape: 'frozen', isNotReplying: true },
+    UNREACHABLE: { label: 'unreachable', shape: 'suspect', isNotReplying: true },
     DOWN: { label: 'down', shape: 'down', isDownOrDead: true },
     DEAD: { label: 'dead', shape: 'dead', isDownOrDead: true },
 };
@@ -33,7 +36,7 @@ export const RECENT_DEATH = 15 * MINUTE;
 /**
  * Returns the search term that finds instances in a state, such as "state:out-of-service".
  *
- * @param {InstanceDisplayState} state
+ * @param {ShownState} state
  */
 export function stateFact(state) {
     return `state:${STATES[state].label.replaceAll(' ', '-')}`;
@@ -75,6 +78,9 @@ export function reasonText(instances, now) {
     if (first.callable && STATES[first.state].isUp) {
         return whyFewerCalls(first);
     }
+    if (first.state === 'OVERDUE' && first.callable) {
+        return `${stateReasonText(instances, now)} Gets calls until its lease expires or its port refuses them.`;
+    }
     if (first.callable) {
         const hasFailedRecently = first.state === 'FLAPPING' || first.state === 'EJECTED';
         const state = hasFailedRecently ? 'Has failed lately.' : stateReasonText(instances, now);
@@ -91,8 +97,8 @@ export function reasonText(instances, now) {
             return ejectionText(instances);
         case 'DEAD':
             return `${deathText(instances, now)} Kept as a last resort while its port accepts connections.`;
-        case 'UNREACHABLE':
-            return `${stateReasonText(instances, now)} A check could not connect to the port.`;
+        case 'UNCONFIRMED':
+            return `${stateReasonText(instances, now)} Kept as a last resort while its port accepts connections.`;
         default:
             return stateReasonText(instances, now);
     }
@@ -135,6 +141,14 @@ function stateReasonText(instances, now) {
             return 'Failed and came back several times. Called again after a minute without a failure.';
         case 'SUSPECT':
             return first.holder ? `The member on its machine, ${first.holder.name}, does not reply.` : suspicionText(instances, now);
+        case 'OVERDUE':
+            return 'The bridge gets no heartbeats.';
+        case 'UNCONFIRMED':
+            return `No member announces ${isOne ? 'it' : 'them'} any more.`;
+        case 'SITE_DISCONNECTED':
+            return 'No link to the site works.';
+        case 'UNREACHABLE':
+            return `${first.holder ? 'Not confirmed by any member.' : suspicionText(instances, now)} A check could not connect to the port.`;
         case 'FROZEN': {
             const accepts = isOne ? 'Accepts connections but has' : 'Accept connections but have';
             return `${accepts} not replied since ${clockWithSeconds(since)}. Paused or overloaded.`;

@@ -1,0 +1,84 @@
+package io.gossipdiscovery.catalog;
+
+/**
+ * What a node knows about an instance, and so why the instance gets calls or none. Later versions
+ * may add states.
+ *
+ * <p>An entry of the catalog has one of the states up to {@link #UNREACHABLE}. The others depend on
+ * who asks: only a {@link Route}, or the Actuator endpoint of an application, reports them.
+ *
+ * @since 0.1.0
+ */
+public enum InstanceState {
+    /** A live member announces the instance as ready for calls. */
+    UP("it is up"),
+    /** The instance announces that it is not ready yet. */
+    STARTING("it is starting"),
+    /** The instance announces that it is unhealthy. */
+    DOWN("it reports that it is unhealthy"),
+    /** An operator has taken the instance out of service. */
+    OUT_OF_SERVICE("it is out of service"),
+    /** The instance announces no status, or one that this version does not know. */
+    UNKNOWN("its status is unknown"),
+    /**
+     * A bridge gets no heartbeats from the instance, but its lease has not expired. As with Eureka,
+     * it still gets calls.
+     */
+    OVERDUE("its heartbeats are overdue"),
+    /** The node of the instance has failed and come back several times. A last resort. */
+    FLAPPING("it has failed and come back several times"),
+    /**
+     * The node of the instance does not reply, or the agent that announces it cannot reach it. A
+     * last resort.
+     */
+    SUSPECT("it has stopped replying"),
+    /** The instance is about to stop or to go out of service. A last resort. */
+    DRAINING("it is about to stop or to go out of service"),
+    /** The node of the instance was declared dead, but it may still run. A last resort. */
+    DEAD("its node was declared dead"),
+    /**
+     * The bridge or agent that announced the instance no longer does, but the instance may still
+     * run. A last resort.
+     */
+    UNCONFIRMED("no node announces it any more"),
+    /** The instance runs in another site, and no working link confirms it. A last resort. */
+    SITE_DISCONNECTED("its site is disconnected"),
+    /** Nobody confirms that the instance is running, and a check could not connect to its port. */
+    UNREACHABLE("no node vouches for it, and its port accepts no connection"),
+    /** The instance has no port, so it can be listed but not called. */
+    NO_PORT("it has no port"),
+    /** A filter of the application rejects the instance. */
+    FILTERED("a filter of this application excludes it"),
+    /** The instance runs in another site, and the service has a nearer one. */
+    STANDBY("it runs in another site, and is not needed now"),
+    /** The instance runs in a site that an operator has drained. A last resort for a failover. */
+    SITE_DRAINED("its site is drained"),
+    /** The load balancer could not connect to the instance. */
+    EJECTED("this application could not connect to it"),
+    /** Most calls to the instances of this priority fail, and those of another one do better. */
+    FAILING("most calls to it have failed"),
+    /** The instance gets fewer calls, because it answers clearly worse than its siblings. */
+    OUTLIER("it answers clearly worse than its siblings");
+
+    private final String text;
+
+    InstanceState(String text) {
+        this.text = text;
+    }
+
+    /** Returns a description for people, such as "it has no port". */
+    public String text() {
+        return text;
+    }
+
+    /**
+     * Returns whether this state says that the instance may have stopped: its node does not reply,
+     * or nobody confirms it.
+     */
+    public boolean mayHaveStopped() {
+        return switch (this) {
+            case SUSPECT, DEAD, UNCONFIRMED, SITE_DISCONNECTED, UNREACHABLE -> true;
+            default -> false;
+        };
+    }
+}

@@ -1,0 +1,54 @@
+package io.gossipdiscovery.internal.balancer;
+
+/** How a {@link Call} has ended. */
+public enum Outcome {
+    /** The instance has done the work, as with HTTP status 2xx. */
+    SUCCESS,
+    /**
+     * The instance has answered without doing the work, as with HTTP status 302 or 404. An instance
+     * is penalized only if it declines more often than the service's other instances. This outcome
+     * never causes a failover.
+     */
+    DECLINED,
+    /** The instance limits the rate of calls, as with HTTP status 429. It causes no failover. */
+    THROTTLED,
+    /** The instance has answered with an error such as HTTP status 500, or the call broke off. */
+    ERROR,
+    /** The instance has no capacity for the call, as with HTTP status 503. */
+    UNAVAILABLE,
+    /** The caller has stopped waiting, because of a timeout or a time limiter. */
+    TIMEOUT,
+    /**
+     * The calling application cancelled the call for its own reasons, for example because its own
+     * client disconnected. It causes no failover.
+     */
+    ABANDONED;
+
+    /** Returns the outcome that an HTTP status stands for. */
+    public static Outcome ofHttpStatus(int status) {
+        if (status >= 500) {
+            return status == 503 ? UNAVAILABLE : ERROR;
+        }
+        if (status == 429) {
+            return THROTTLED;
+        }
+        return status < 300 || status == 304 ? SUCCESS : DECLINED;
+    }
+
+    /**
+     * Returns whether this outcome counts as a failure of the instance. If most calls fail, traffic
+     * moves to instances of a lower priority.
+     */
+    boolean isFault() {
+        return this == ERROR || this == UNAVAILABLE || this == TIMEOUT;
+    }
+
+    /** Returns whether the instance may already have more calls than it can handle. */
+    boolean suggestsOverload() {
+        return this == THROTTLED || this == UNAVAILABLE || isUnanswered();
+    }
+
+    boolean isUnanswered() {
+        return this == TIMEOUT || this == ABANDONED;
+    }
+}

@@ -1,0 +1,125 @@
+package io.gossipdiscovery.internal.balancer;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides whether most of the calls to one service fail. Unlike {@link OutlierDetector}, it does
+ * not compare instances with each other, so it also notices if all instances fail alike.
+ *
+ * <p>Calls are counted in one-second buckets, and seconds without calls take up no bucket. A
+ * service that is called once a minute is therefore judged by its last few calls, and a busy one by
+ * the last half minute. Thread-safe.
+ */
+final class RecentCalls {
+
+    private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /**
+     * How long calls must keep failing before the service is reported as failing. The problem
+     * should be visible to operators within 30 s, and this value leaves 5 s for reporting it.
+     */
+    private static final long FAILING_NANOS = 25 * SECOND_NANOS;
+
+    /**
+     * The minimum number of failed calls before a service is reported as failing, however rarely it
+     * is called.
+     */
+    private static final int MIN_FAILURES = 3;
+
+    /**
+     * The length of the time window for detecting a recovery. The window ends with the latest call.
+     * The service counts as recovered if more than half of the calls in it succeeded.
+     */
+    private static final long RECOVERY_NANOS = 10 * SECOND_NANOS;
+
+    /**
+     * The minimum time without a call after which a service counts as idle. For a rarely called
+     * service, the time is extended to twice the longest gap between its recent calls.
+     */
+    private static final long MIN_IDLE_NANOS = 30 * SECOND_NANOS;
+
+    /**
+     * Calls older than this are ignored. In addition, only the latest {@link #MAX_SECONDS}
+     * one-second buckets are kept.
+     */
+    private static final long MEMORY_NANOS = TimeUnit.HOURS.toNanos(1);
+
+    private static final int MAX_SECONDS = 60;
+
+    /**
+     * The call and failure counts in one-second buckets, newest first. Seconds without calls have
+     * no bucket.
+     */
+    private final Deque<Second> seconds = new ArrayDeque<>();
+
+    private static final class Second {
+        final long startNanos;
+        long calls;
+        long failures;
+
+        Second(long startNanos) {
+            this.startNanos = startNanos;
+        }
+    }
+
+    synchronized void add(boolean hasFailed, long nowNanos) {
+        Second latest = seconds.peekFirst();
+        if (latest == null || nowNanos - latest.startNanos >= SECOND_NANOS) {
+            latest = new Second(nowNanos);
+            seconds.addFirst(latest);
+            if (seconds.size() > MAX_SECONDS) {
+                seconds.removeLast();
+            }
+        }
+        latest.calls++;
+        latest.failures += hasFailed ? 1 : 0;
+    }
+
+    /** Returns whether a call has ended in the last 30 seconds. */
+    synchronized boolean isActive(long nowNanos) {
+        return !seconds.isEmpty() && nowNanos - seconds.getFirst().startNanos < MIN_IDLE_NANOS;
+    }
+
+    /**
+     * Returns whether more than half of the recent calls have failed. To rule out a brief glitch,
+     * the calls must span at least {@link #FAILING_NANOS} and include at least {@link
+     * #MIN_FAILURES} failures. Returns false if the service has recovered or is no longer being
+     * called.
+     */
+    synchronized boolean areFailing(long nowNanos) {
+        if (seconds.isEmpty() || haveRecovered()) {
+            return false;
+        }
+        long latestNanos = seconds.getFirst().startNanos;
+        long laterNanos = latestNanos;
+        long idleNanos = MIN_IDLE_NANOS;
+        long calls = 0;
+        long failures = 0;
+        for (Second second : seconds) {
+            if (nowNanos - second.startNanos > MEMORY_NANOS) {
+                break;
+            }
+            idleNanos = Math.max(idleNanos, 2 * (laterNanos - second.startNanos));
+            laterNanos = second.startNanos;
+            calls += second.calls;
+            failures += second.failures;
+            if (second.failures > 0
+                    && failures >= MIN_FAILURES
+                    && latestNanos - second.startNanos >= FAILING_NANOS) {
+                return 2 * failures > calls && nowNanos - latestNanos < idleNanos;
+            }
+        }
+        return false;
+    }
+
+    private boolean haveRecovered() {
+        long latestNanos = seconds.getFirst().startNanos;
+        return seconds.stream()
+                        .takeWhile(it -> latestNanos - it.startNanos < RECOVERY_NANOS)
+                        .mapToLong(it -> it.calls - 2 * it.failures)
+                        .sum()
+                > 0;
+    }
+}

@@ -1,0 +1,73 @@
+package io.gossipdiscovery.internal.catalog;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Objects;
+import java.util.Optional;
+
+/** What one member says about one instance, which it either runs itself or holds. */
+final class Announcement {
+    final NodeId node;
+    final Instance instance;
+
+    /** The details of a held instance, or null if the member runs the instance itself. */
+    final @Nullable HeldInstance held;
+
+    final boolean isSuspect;
+    final boolean isFlapping;
+
+    /**
+     * The latest result of {@link #entry}, so that a change of one instance allocates no others.
+     */
+    private @Nullable CatalogEntry entry;
+
+    Announcement(Member member, Instance instance, @Nullable HeldInstance held) {
+        this.node = member.id();
+        this.instance = instance;
+        this.held = held;
+        // The state of a member says something only about the instances on its own machine.
+        boolean sharesMachine = held == null || is(Holding.BESIDE);
+        this.isSuspect = sharesMachine ? member.isUnresponsive() : is(Holding.UNREACHABLE);
+        this.isFlapping = sharesMachine && member.isFlapping();
+    }
+
+    boolean is(Holding holding) {
+        return held != null && held.holding() == holding;
+    }
+
+    CatalogEntry entry(InstanceState state, boolean isAnnounced, boolean isAnswering) {
+        if (entry == null
+                || entry.state() != state
+                || entry.isAnnounced() != isAnnounced
+                || entry.isAnswering() != isAnswering) {
+            Optional<CatalogEntry.Hold> hold =
+                    Optional.ofNullable(held)
+                            .map(it -> new CatalogEntry.Hold(it.holding(), it.claim()));
+            entry = new CatalogEntry(node, instance, state, isAnnounced, isAnswering, hold);
+        }
+        return entry;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Announcement that
+                && node.equals(that.node)
+                && instance.equals(that.instance)
+                && Objects.equals(held, that.held)
+                && isSuspect == that.isSuspect
+                && isFlapping == that.isFlapping;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * node.hashCode() + instance.key().hashCode();
+    }
+}

@@ -1,0 +1,344 @@
+package io.gossipdiscovery.internal.catalog;
+
+import static io.gossipdiscovery.catalog.InstanceState.DEAD;
+import static io.gossipdiscovery.catalog.InstanceState.DRAINING;
+import static io.gossipdiscovery.catalog.InstanceState.EJECTED;
+import static io.gossipdiscovery.catalog.InstanceState.FAILING;
+import static io.gossipdiscovery.catalog.InstanceState.FILTERED;
+import static io.gossipdiscovery.catalog.InstanceState.FLAPPING;
+import static io.gossipdiscovery.catalog.InstanceState.NO_PORT;
+import static io.gossipdiscovery.catalog.InstanceState.OVERDUE;
+import static io.gossipdiscovery.catalog.InstanceState.SITE_DISCONNECTED;
+import static io.gossipdiscovery.catalog.InstanceState.SITE_DRAINED;
+import static io.gossipdiscovery.catalog.InstanceState.STANDBY;
+import static io.gossipdiscovery.catalog.InstanceState.SUSPECT;
+import static io.gossipdiscovery.catalog.InstanceState.UNCONFIRMED;
+import static io.gossipdiscovery.catalog.InstanceState.UNREACHABLE;
+import static io.gossipdiscovery.catalog.InstanceState.UP;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.PriorityLevel;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.CheckedPorts.Verdict;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.routing.Candidate;
+import io.gossipdiscovery.routing.Failover;
+import io.gossipdiscovery.routing.Priority;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/**
+ * Decides whether an instance gets calls. {@link #stateOf} gives each instance its state, and
+ * {@link #route} turns the states into priorities:
+ *
+ * <ol>
+ *   <li><em>Healthy</em> are the instances of this site that are up.
+ *   <li><em>Standby</em> are those of the {@linkplain Catalog#remote other sites}, in their order.
+ *   <li>A <em>last resort</em> has one of the states in {@link #LAST_RESORTS}.
+ * </ol>
+ *
+ * <p>An instance in any other state gets no calls. A load balancer chooses among the candidates of
+ * the route, and may avoid some because of the outcome of its calls.
+ *
+ * <p>Thread-safe, and takes no lock while nothing changes. Each {@code with} method returns a new
+ * router. Reuse a router, because it caches its routes.
+ */
+public final class Router {
+    private static final Route EMPTY =
+            new Route(List.of(), List.of(), Map.of(), Map.of(), Optional.empty(), false);
+
+    /**
+     * The number of cache entries allowed beyond those needed for the services in the catalog.
+     * Extra entries come from lookups of unknown services and from services that have disappeared.
+     * Above this limit, the whole route cache is cleared.
+     */
+    private static final int MAX_OUTDATED = 64;
+
+    /** The rank of each state that makes an instance a last resort. The lowest gets calls first. */
+    private static final Map<InstanceState, Integer> LAST_RESORTS =
+            Map.of(
+                    FLAPPING,
+                    0,
+                    SUSPECT,
+                    1,
+                    DRAINING,
+                    2,
+                    DEAD,
+                    3,
+                    UNCONFIRMED,
+                    3,
+                    SITE_DISCONNECTED,
+                    4,
+                    SITE_DRAINED,
+                    5);
+
+    private final Predicate<Instance> filter;
+    private final boolean needsPort;
+    private final boolean failsOver;
+    private final Map<String, Cached> cache = new ConcurrentHashMap<>();
+
+    /** A route, and the lists from which it was computed. */
+    private record Cached(List<CatalogEntry> all, List<CatalogEntry> remote, Route route) {}
+
+    private Router(Predicate<Instance> filter, boolean needsPort, boolean failsOver) {
+        this.filter = filter;
+        this.needsPort = needsPort;
+        this.failsOver = failsOver;
+    }
+
+    /** Creates a router without filters. */
+    public static Router create() {
+        return new Router(instance -> true, true, true);
+    }
+
+    /**
+     * Returns a router that also leaves out the instances which this filter rejects.
+     *
+     * @param filter must depend on the instance only, because its answer is kept until an instance
+     *     of the service changes. Runs on the thread of {@link #route}, which passes on its
+     *     exceptions
+     */
+    public Router withFilter(Predicate<Instance> filter) {
+        return new Router(this.filter.and(filter), needsPort, failsOver);
+    }
+
+    /**
+     * Returns a router that also includes instances without a port, which is useful for listing
+     * instances rather than calling them.
+     */
+    public Router withInstancesWithoutPort() {
+        return new Router(filter, false, failsOver);
+    }
+
+    /**
+     * Returns a router that never fails over to other sites (linked clusters), even if the local
+     * site has no instance.
+     */
+    public Router withoutFailover() {
+        return new Router(filter, needsPort, false);
+    }
+
+    /**
+     * Returns the state of an instance, which is the most serious one that applies.
+     *
+     * @param isAnnounced false if {@code it} is the last announcement of an unconfirmed instance
+     * @param isLinked whether the instance is an import, and a link to its site works
+     */
+    static InstanceState stateOf(
+            Announcement it, boolean isAnnounced, boolean isLinked, Verdict port) {
+        InstanceStatus status = it.instance.status();
+        if (status != InstanceStatus.UP && status != InstanceStatus.DRAINING) {
+            return InstanceState.valueOf(status.name());
+        }
+        // Whatever stops a client's heartbeats may also stop the checks, so silence adds no
+        // evidence.
+        boolean isOverdue = isAnnounced && it.is(Holding.OVERDUE);
+        if (port == Verdict.REFUSED || port == Verdict.SILENT && !isOverdue) {
+            return UNREACHABLE;
+        }
+        if (it.instance.site().isPresent() && !(isAnnounced && isLinked)) {
+            return SITE_DISCONNECTED;
+        }
+        if (!isAnnounced) {
+            return it.held == null ? DEAD : UNCONFIRMED;
+        }
+        if (it.isSuspect) {
+            return SUSPECT;
+        }
+        if (status == InstanceStatus.DRAINING) {
+            return DRAINING;
+        }
+        if (it.isFlapping) {
+            return FLAPPING;
+        }
+        return isOverdue ? OVERDUE : UP;
+    }
+
+    /**
+     * Returns the instances of a service that get calls now.
+     *
+     * @param service the name, in any case. If it is unknown, the route has no instances
+     */
+    public Route route(Catalog catalog, String service) {
+        List<CatalogEntry> all = catalog.all(service);
+        List<CatalogEntry> remote = failsOver ? catalog.remote(service) : List.of();
+        if (all.isEmpty() && remote.isEmpty()) {
+            return EMPTY;
+        }
+        String name = service.toLowerCase(Locale.ROOT);
+        Cached last = cache.get(name);
+        // Compare by identity: the catalog reuses a list until an instance changes.
+        if (last != null && last.all == all && last.remote == remote) {
+            return last.route;
+        }
+        Route route = route(all, remote);
+        int imported = catalog.sites().stream().mapToInt(it -> it.services().size()).sum();
+        if (cache.size() > 2 * catalog.services().size() + imported + MAX_OUTDATED) {
+            cache.clear();
+        }
+        cache.put(name, new Cached(all, remote, route));
+        return route;
+    }
+
+    private Route route(List<CatalogEntry> all, List<CatalogEntry> remote) {
+        Map<CatalogEntry, InstanceState> here = new LinkedHashMap<>();
+        Map<CatalogEntry, InstanceState> elsewhere = new LinkedHashMap<>();
+        all.forEach(it -> here.put(it, stateForCalls(it)));
+        remote.forEach(it -> elsewhere.put(it, stateForFailover(it)));
+
+        List<Candidate<CatalogEntry>> candidates = new ArrayList<>();
+        Set<CatalogEntry> promoted = promoted(here);
+        here.forEach(
+                (entry, state) ->
+                        add(candidates, entry, promoted.contains(entry) ? UP : state, ""));
+        elsewhere.forEach(
+                (entry, state) -> add(candidates, entry, state, entry.site().orElseThrow()));
+
+        List<Candidate<CatalogEntry>> called = PriorityLevel.preferred(candidates, it -> it);
+        Optional<Failover> failover =
+                called.stream()
+                        .findFirst()
+                        .filter(it -> !it.site().isEmpty())
+                        .map(it -> new Failover(0, Map.of(it.site(), 1.0)));
+        return routeOf(candidates, called, here, elsewhere, failover);
+    }
+
+    private InstanceState stateForCalls(CatalogEntry entry) {
+        if (!filter.test(entry.instance())) {
+            return FILTERED;
+        }
+        boolean acceptsCalls = entry.isUp() || entry.isDraining();
+        return acceptsCalls && needsPort && entry.instance().port() == 0 ? NO_PORT : entry.state();
+    }
+
+    private InstanceState stateForFailover(CatalogEntry entry) {
+        InstanceState state = stateForCalls(entry);
+        if (entry.siteWeight() == 0 && (state == UP || LAST_RESORTS.containsKey(state))) {
+            return SITE_DRAINED;
+        }
+        return state == UP ? STANDBY : state;
+    }
+
+    /**
+     * Returns the last resorts that count as healthy, so that a fault of discovery does not
+     * overload the rest. These are the instances that flap or that answer their checks, provided
+     * that they outnumber the healthy ones. Envoy calls this the panic threshold.
+     *
+     * <p>If no instance is healthy, those whose own node has failed stay a last resort, so that
+     * calls can fail over to another site.
+     */
+    private static Set<CatalogEntry> promoted(Map<CatalogEntry, InstanceState> states) {
+        long healthy = states.values().stream().filter(Router::isHealthy).count();
+        Set<CatalogEntry> reserve = new HashSet<>();
+        states.forEach(
+                (entry, state) -> {
+                    if (state == FLAPPING
+                            || isAnswering(entry, state) && (healthy > 0 || state == UNCONFIRMED)) {
+                        reserve.add(entry);
+                    }
+                });
+        return reserve.size() > healthy ? reserve : Set.of();
+    }
+
+    private static boolean isHealthy(InstanceState state) {
+        return state == UP || state == OVERDUE;
+    }
+
+    private static boolean isAnswering(CatalogEntry entry, InstanceState state) {
+        return state.mayHaveStopped() && entry.isUp() && entry.isAnswering();
+    }
+
+    private static void add(
+            List<Candidate<CatalogEntry>> candidates,
+            CatalogEntry entry,
+            InstanceState state,
+            String site) {
+        // The load balancer starts its statistics again when this value changes. A held instance
+        // can move to another node without a restart, so its claim is used.
+        Object process = entry.hold().<Object>map(CatalogEntry.Hold::claim).orElse(entry.node());
+        Candidate<CatalogEntry> candidate =
+                Candidate.of(entry, Priority.HEALTHY).withProcess(process);
+        if (!site.isEmpty()) {
+            candidate =
+                    candidate
+                            .withPriority(Priority.STANDBY, 0)
+                            .withSite(site)
+                            .withSiteWeight(entry.siteWeight());
+        }
+        Integer rank = LAST_RESORTS.get(rankedAs(entry, state));
+        if (rank != null) {
+            candidates.add(candidate.withPriority(Priority.LAST_RESORT, rank));
+        } else if (isHealthy(state) || state == STANDBY) {
+            candidates.add(candidate);
+        }
+    }
+
+    /**
+     * An instance that answers its checks probably runs, so it shares the calls with the suspects.
+     * That does not apply to imports: all of a site come into doubt at once, and the first to be
+     * checked would get all calls. A suspect that was already draining has probably stopped.
+     */
+    private static InstanceState rankedAs(CatalogEntry entry, InstanceState state) {
+        if (entry.site().isEmpty() && isAnswering(entry, state)) {
+            return SUSPECT;
+        }
+        return state == SUSPECT && entry.isDraining() ? DEAD : state;
+    }
+
+    /**
+     * Returns a copy of a route that shows where a load balancer actually sends calls. It leaves
+     * out the instances that are ejected, and reflects a failover because of failing calls.
+     *
+     * @param caller the load balancer, which must have the candidates of this route
+     */
+    public static Route explain(Route route, Caller<?> caller, long nowNanos) {
+        Caller.Traffic traffic = caller.traffic(nowNanos);
+        Map<CatalogEntry, InstanceState> here = new LinkedHashMap<>(route.leftOut());
+        Map<CatalogEntry, InstanceState> elsewhere = new LinkedHashMap<>(route.remoteLeftOut());
+        List<Candidate<CatalogEntry>> called = new ArrayList<>();
+        for (Candidate<CatalogEntry> it : route.candidates()) {
+            Target target = Target.of(it.instance().instance());
+            Map<CatalogEntry, InstanceState> states = it.site().isEmpty() ? here : elsewhere;
+            if (traffic.ejected().contains(target)) {
+                states.put(it.instance(), EJECTED);
+            } else {
+                states.putIfAbsent(it.instance(), FAILING);
+            }
+            if (traffic.called().contains(target)) {
+                called.add(it);
+            }
+        }
+        return routeOf(route.candidates(), called, here, elsewhere, traffic.failover());
+    }
+
+    /** Creates a route. The maps have the states of all instances, and lose the called ones. */
+    private static Route routeOf(
+            List<Candidate<CatalogEntry>> candidates,
+            List<Candidate<CatalogEntry>> called,
+            Map<CatalogEntry, InstanceState> here,
+            Map<CatalogEntry, InstanceState> elsewhere,
+            Optional<Failover> failover) {
+        boolean isFallback = !called.isEmpty();
+        for (Candidate<CatalogEntry> it : called) {
+            InstanceState state = (it.site().isEmpty() ? here : elsewhere).remove(it.instance());
+            isFallback &= it.priority() == Priority.LAST_RESORT || state == EJECTED;
+        }
+        List<CatalogEntry> entries = called.stream().map(Candidate::instance).toList();
+        return new Route(candidates, entries, here, elsewhere, failover, isFallback);
+    }
+}

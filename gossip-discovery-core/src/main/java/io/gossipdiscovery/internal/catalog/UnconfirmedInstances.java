@@ -1,0 +1,218 @@
+package io.gossipdiscovery.internal.catalog;
+
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides when an instance has gone.
+ *
+ * <p>An instance that has left or was withdrawn is gone at once. One that merely loses the member
+ * that announced it may still run, because the fault could concern only discovery. It enters this
+ * table, whether its member has died, its holder has left or its link node has stopped. It leaves
+ * the table when it is announced again, or when one of these shows that it has ended:
+ *
+ * <ul>
+ *   <li>Its port is closed, see {@link CheckedPorts}.
+ *   <li>A live member announces another instance at its address.
+ *   <li>{@link #EXPIRY} has passed, and either its port must not be checked, or it is an import
+ *       that a working link no longer has.
+ * </ul>
+ *
+ * <p>Not thread-safe.
+ */
+public final class UnconfirmedInstances {
+    /**
+     * How long an instance stays that no check can end. The time runs only while this node has
+     * peers, so that a node that is cut off keeps everything.
+     */
+    public static final Duration EXPIRY = Duration.ofMinutes(3);
+
+    /** The maximum size of the table. While it is full, further instances are gone at once. */
+    static final int MAX_ROWS = 32_768;
+
+    private final Announcements announcements;
+    private final SiteLinks links;
+
+    /** The rows by service, oldest first. No list is empty. */
+    private final Map<String, List<Row>> rows = new TreeMap<>();
+
+    private int size;
+
+    /** Whether rows were added since the addresses of all members were last compared with them. */
+    private boolean hasNewRows;
+
+    /** A clock that stands still while this node has no peers. */
+    private long connectedNanos;
+
+    /**
+     * An instance that nobody announces any more.
+     *
+     * @param sinceNanos when it entered the table, by {@link #connectedNanos}
+     */
+    private record Row(Announcement last, Target target, long sinceNanos) {}
+
+    UnconfirmedInstances(Announcements announcements, SiteLinks links) {
+        this.announcements = announcements;
+        this.links = links;
+    }
+
+    /** Returns the last announcements of the unconfirmed instances of a service, oldest first. */
+    List<Announcement> of(String service) {
+        return rows.getOrDefault(service, List.of()).stream().map(Row::last).toList();
+    }
+
+    boolean isEmpty() {
+        return size == 0;
+    }
+
+    /** Returns the services of the instances that a member at one of these addresses announced. */
+    List<String> servicesFrom(Set<Address> addresses) {
+        return rows.entrySet().stream()
+                .filter(
+                        it ->
+                                it.getValue().stream()
+                                        .anyMatch(
+                                                row -> addresses.contains(row.last.node.address())))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns the sites of the unconfirmed imports, by the link node that announced them. */
+    Map<NodeId, Set<String>> sitesByNode() {
+        Map<NodeId, Set<String>> sites = new HashMap<>();
+        for (List<Row> ofService : rows.values()) {
+            for (Row row : ofService) {
+                row.last
+                        .instance
+                        .site()
+                        .ifPresent(
+                                it ->
+                                        sites.computeIfAbsent(row.last.node, any -> new HashSet<>())
+                                                .add(it));
+            }
+        }
+        return sites;
+    }
+
+    /**
+     * Adds the instances of a service that have lost their member, and drops those that have one.
+     */
+    void update(String service, List<Announcement> before, Announcements.Listing now) {
+        List<Row> next = new ArrayList<>(rows.getOrDefault(service, List.of()));
+        size -= next.size();
+        next.removeIf(it -> !isUnconfirmed(it.last, now));
+        for (Announcement it : before) {
+            if (isUnconfirmed(it, now) && size + next.size() < MAX_ROWS) {
+                next.add(new Row(it, Target.of(it.instance), connectedNanos));
+                hasNewRows = true;
+            }
+        }
+        size += next.size();
+        rows.compute(service, (key, old) -> next.isEmpty() ? null : next);
+    }
+
+    /** Returns whether an announcement has ended without a word about the instance itself. */
+    private boolean isUnconfirmed(Announcement last, Announcements.Listing now) {
+        Member member = announcements.memberAt(last.node.address());
+        if (last.held == null) {
+            // The instance shares its process with the node. If that has left, or another one has
+            // its address, the instance has ended.
+            boolean isKnown =
+                    member != null && (member.isVisible() || member.status() == MemberStatus.LEFT);
+            return !isKnown
+                    && last.instance.status() == InstanceStatus.UP
+                    && last.instance.port() != 0;
+        }
+        boolean hasHolder = member != null && member.isVisible() && member.id().equals(last.node);
+        // A holder that gives up an instance which it cannot reach may have the faulty network
+        // itself.
+        boolean wasDoubted = last.is(Holding.UNREACHABLE) && last.instance.canBeProbed();
+        return (!hasHolder || wasDoubted) && !now.copies().containsKey(last.instance.key());
+    }
+
+    /** Ends the instances whose address a live member uses, and returns their services. */
+    Set<String> endReplaced(Collection<Member> changed) {
+        if (isEmpty()) {
+            return Set.of();
+        }
+        Set<Target> used = new HashSet<>();
+        for (Member member : hasNewRows ? announcements.members() : changed) {
+            if (member.status().isLive()) {
+                used.add(new Target(member.id().address().host(), member.id().address().port()));
+                confirmedBy(member)
+                        .filter(it -> it.port() != 0)
+                        .forEach(it -> used.add(Target.of(it)));
+            }
+        }
+        hasNewRows = false;
+        return endIf(row -> used.contains(row.target));
+    }
+
+    /** Imports are left out, because all services of a site may have the address of its ingress. */
+    private static Stream<Instance> confirmedBy(Member member) {
+        return Stream.concat(
+                member.instances().stream(),
+                member.held().stream()
+                        .filter(
+                                it ->
+                                        it.holding() == Holding.BESIDE
+                                                || it.holding() == Holding.ELSEWHERE)
+                        .filter(it -> !it.isWithdrawn() && it.instance().site().isEmpty())
+                        .map(HeldInstance::instance));
+    }
+
+    /**
+     * Ends the instances that have expired or whose port is closed, and returns their services.
+     *
+     * @param connectedNanos for how long this node has had peers since the last call
+     */
+    Set<String> endStopped(Set<Target> closed, long connectedNanos) {
+        this.connectedNanos += connectedNanos;
+        return endIf(
+                row ->
+                        closed.contains(row.target) && row.last.instance.canBeProbed()
+                                || hasExpired(row));
+    }
+
+    private boolean hasExpired(Row row) {
+        Instance instance = row.last.instance;
+        return connectedNanos - row.sinceNanos >= EXPIRY.toNanos()
+                && (!instance.canBeProbed()
+                        || instance.site()
+                                .filter(it -> links.isTakenOver(row.last.node, it))
+                                .isPresent());
+    }
+
+    private Set<String> endIf(Predicate<Row> hasEnded) {
+        Set<String> changed = new HashSet<>();
+        rows.forEach(
+                (service, ofService) -> {
+                    int before = ofService.size();
+                    if (ofService.removeIf(hasEnded)) {
+                        size -= before - ofService.size();
+                        changed.add(service);
+                    }
+                });
+        rows.values().removeIf(List::isEmpty);
+        return changed;
+    }
+}

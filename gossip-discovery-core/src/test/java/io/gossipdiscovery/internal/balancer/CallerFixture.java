@@ -1,0 +1,148 @@
+package io.gossipdiscovery.internal.balancer;
+
+import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.routing.Candidate;
+import io.gossipdiscovery.routing.Priority;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+
+/** A caller, its clock, and instances that are known by their host names. */
+final class CallerFixture {
+    /** Each call takes this long, so there are 100 in a second. */
+    static final Duration CALL_TIME = Duration.ofMillis(10);
+
+    private final PortChecks checks = new PortChecks();
+    final Caller<String> caller;
+
+    /** Starts near the maximum, because {@code System.nanoTime()} may overflow. */
+    long now = Long.MAX_VALUE - Duration.ofSeconds(3).toNanos();
+
+    private final Map<String, Outcome> outcomes = new HashMap<>();
+    private final Map<String, Duration> times = new HashMap<>();
+
+    CallerFixture() {
+        this(Caller.DEFAULT_EJECTION_TIME, true);
+    }
+
+    CallerFixture(Duration ejectionTime, boolean handsOver) {
+        caller =
+                new Caller<>(
+                        CallerFixture::target, new Random(1)::nextDouble, ejectionTime, handsOver);
+        checks.add(new PortChecks.Balancer("stock", caller));
+    }
+
+    static Target target(String host) {
+        return new Target(host, 80);
+    }
+
+    static List<Target> targets(String... hosts) {
+        return Arrays.stream(hosts).map(CallerFixture::target).toList();
+    }
+
+    static Candidate<String> healthy(String host) {
+        return Candidate.of(host, Priority.HEALTHY);
+    }
+
+    /** Returns an instance in another site. The host "us-1" is in the site "us". */
+    static Candidate<String> standby(String host) {
+        return Candidate.of(host, Priority.STANDBY).withSite(host.split("-")[0]);
+    }
+
+    static Candidate<String> lastResort(String host) {
+        return Candidate.of(host, Priority.LAST_RESORT);
+    }
+
+    /** Returns the part of these hosts whose names begin with a prefix. */
+    static double share(List<String> hosts, String prefix) {
+        return hosts.stream().filter(it -> it.startsWith(prefix)).count() / (double) hosts.size();
+    }
+
+    @SafeVarargs
+    final void list(Candidate<String>... candidates) {
+        List<Candidate<String>> all = new ArrayList<>();
+        for (Candidate<String> candidate : candidates) {
+            all.add(candidate);
+        }
+        caller.update(all, now);
+    }
+
+    /** Makes these hosts answer with an outcome from now on. All others succeed. */
+    void answer(Outcome outcome, String... hosts) {
+        Arrays.stream(hosts).forEach(host -> outcomes.put(host, outcome));
+    }
+
+    /** Makes the calls to a host take no time from now on. */
+    void answerAtOnce(String host) {
+        times.put(host, Duration.ZERO);
+    }
+
+    void pass(Duration time) {
+        now += time.toNanos();
+    }
+
+    Call<String> pick(String... tried) {
+        return caller.pick(targets(tried), now).orElseThrow();
+    }
+
+    /** Makes one call after the other, and returns their hosts. */
+    List<String> call(int count, String... tried) {
+        List<String> hosts = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            Call<String> call = pick(tried);
+            pass(times.getOrDefault(call.instance(), CALL_TIME));
+            call.end(outcomes.getOrDefault(call.instance(), Outcome.SUCCESS), now);
+            hosts.add(call.instance());
+        }
+        return hosts;
+    }
+
+    List<String> callFor(Duration time) {
+        return call((int) time.dividedBy(CALL_TIME));
+    }
+
+    void failToConnect(ConnectionFailure failure, String... hosts) {
+        Arrays.stream(hosts).forEach(host -> caller.start(host, now).end(failure, now));
+    }
+
+    /**
+     * Runs the checks that are due, in which only these hosts refuse. Returns the checked hosts.
+     */
+    synchronized List<String> check(String... refusing) {
+        List<String> checked = new ArrayList<>();
+        for (PortChecks.Check due : checks.start(now)) {
+            Caller.Check check = ((PortChecks.BalancerCheck) due).request();
+            String host = check.target().host();
+            boolean refuses = List.of(refusing).contains(host);
+            caller.checked(
+                    check,
+                    refuses ? Optional.of(ConnectionFailure.REFUSED) : Optional.empty(),
+                    now,
+                    now);
+            checks.end(due, !refuses);
+            checked.add(host);
+        }
+        return checked;
+    }
+
+    List<String> offer(Offer offer) {
+        return caller.offer(offer, now);
+    }
+
+    CallStatistics statistics(String host) {
+        return caller.statistics(now).get(target(host));
+    }
+
+    /** Takes the events, and returns each as its kind and its host. */
+    List<String> events() {
+        return caller.takeEvents().stream()
+                .map(it -> it.kind() + " " + it.target().host())
+                .toList();
+    }
+}

@@ -1,0 +1,283 @@
+package io.gossipdiscovery.internal.balancer;
+
+import static io.gossipdiscovery.internal.catalog.Sites.imports;
+import static io.gossipdiscovery.internal.catalog.Sites.link;
+import static io.gossipdiscovery.model.SiteLink.State.DISCONNECTED;
+import static io.gossipdiscovery.model.SiteLink.State.LINKED;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.internal.catalog.Sites;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.SiteLink;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+
+class FailoverTest {
+    private static final long MILLI = 1_000_000;
+    private static final int LINK_NODE = 2;
+    private static final int LOCAL_NODE = 3;
+
+    private final Sites eu = new Sites(1);
+    private final Router router = Router.create();
+    private final Caller<Instance> caller = Caller.create(Target::of, new Random(1)::nextDouble);
+    private long now;
+
+    private final PortChecks checks = new PortChecks();
+
+    FailoverTest() {
+        checks.add(new PortChecks.Balancer("orders", caller));
+    }
+
+    @Test
+    void oneLocalInstanceIsEnough() {
+        linkBoth(LINKED, LINKED);
+        eu.run(LOCAL_NODE, local(1));
+
+        assertThat(hosts()).containsExactly("eu-1");
+        assertThat(route().failover()).isEmpty();
+        assertThat(route().leftOut()).isEmpty();
+        assertThat(route().remoteLeftOut().values()).hasSize(4).containsOnly(InstanceState.STANDBY);
+    }
+
+    @Test
+    void withoutLocalInstancesTheFirstLinkedSiteGetsAllCalls() {
+        linkBoth(LINKED, LINKED);
+        assertThat(hosts()).containsExactlyInAnyOrder("us-1", "us-2");
+        assertThat(route().instances()).allMatch(it -> it.service().equals("orders"));
+        assertThat(route().failover().orElseThrow().text())
+                .isEqualTo("none here, all calls go to us");
+        assertThat(route().isFallback()).isFalse();
+        assertThat(router.withoutFailover().route(eu.catalog(), "orders").entries()).isEmpty();
+        assertThat(router.route(eu.catalog(), "orders--eu").entries()).isEmpty();
+
+        linkBoth(DISCONNECTED, LINKED);
+        assertThat(hosts()).containsExactlyInAnyOrder("ap-1", "ap-2");
+        assertThat(route().remoteLeftOut().values()).containsOnly(InstanceState.SITE_DISCONNECTED);
+
+        linkBoth(DISCONNECTED, DISCONNECTED);
+        assertThat(hosts()).containsExactlyInAnyOrder("us-1", "us-2");
+        assertThat(route().isFallback()).isTrue();
+    }
+
+    @Test
+    void aLinkedSiteIsBetterThanADoubtfulLocalInstanceAndADisconnectedOneIsWorse() {
+        List<Runnable> doubts =
+                List.of(
+                        () -> eu.setStatus(LOCAL_NODE, MemberStatus.SUSPECT),
+                        () -> eu.run(LOCAL_NODE, local(1).withStatus(InstanceStatus.DRAINING)));
+        for (Runnable doubt : doubts) {
+            eu.run(LOCAL_NODE, local(1));
+            doubt.run();
+
+            linkBoth(LINKED, LINKED);
+            assertThat(hosts()).containsExactlyInAnyOrder("us-1", "us-2");
+            linkBoth(DISCONNECTED, DISCONNECTED);
+            assertThat(hosts()).containsExactly("eu-1");
+        }
+    }
+
+    @Test
+    void callsLeaveWhenTheLastLocalInstanceRefusesAndReturnWhenItConnects() {
+        linkBoth(LINKED, LINKED);
+        eu.run(LOCAL_NODE, local(1));
+
+        refuse("eu");
+        assertThat(calledHosts()).containsOnly("us-1", "us-2");
+        assertThat(explained().leftOut().values()).containsExactly(InstanceState.EJECTED);
+
+        now += 1000 * MILLI;
+        check(host -> false);
+        now += 20_000 * MILLI;
+        assertThat(calledHosts()).containsOnly("eu-1");
+    }
+
+    @Test
+    void aSiteThatThisCallerCannotReachIsSkipped() {
+        linkBoth(LINKED, LINKED);
+
+        refuse("us");
+        assertThat(calledHosts()).containsOnly("ap-1", "ap-2");
+
+        refuse("ap");
+        assertThat(explained().instances()).extracting(Instance::host).containsOnly("us-1", "us-2");
+        assertThat(explained().isFallback()).isTrue();
+    }
+
+    @Test
+    void aRemoteInstanceReturnsAfterACheckAndNotByACallThatMayFail() {
+        linkBoth(LINKED, LINKED);
+        refuse("us");
+
+        now += 120_000 * MILLI;
+        assertThat(calledHosts()).containsOnly("ap-1", "ap-2");
+
+        check(host -> false);
+        now += 20_000 * MILLI;
+        assertThat(calledHosts()).containsOnly("us-1", "us-2");
+    }
+
+    @Test
+    void aCallerExplainsThatErrorsHaveMovedItsCalls() {
+        linkBoth(LINKED, LINKED);
+        eu.run(LOCAL_NODE, local(1));
+
+        call(50, host -> 5, host -> host.startsWith("eu"));
+
+        assertThat(explained().leftOut().values()).containsExactly(InstanceState.FAILING);
+        assertThat(explained().failover().orElseThrow().shares()).isEqualTo(Map.of("us", 1.0));
+    }
+
+    @Test
+    void aFilterAlsoHoldsForOtherSites() {
+        linkBoth(LINKED, LINKED);
+        Router filtered = router.withFilter(it -> !it.host().startsWith("us"));
+
+        assertThat(filtered.route(eu.catalog(), "orders").failover().orElseThrow().shares())
+                .containsOnlyKeys("ap");
+    }
+
+    @Test
+    void aSiteWhoseAnswersAreErrorsGetsFewCallsUntilItRecovers() {
+        linkBoth(LINKED, LINKED);
+        call(100, host -> 5, host -> host.startsWith("us"));
+        assertThat(share(call(500, host -> 5, host -> host.startsWith("us")), "us"))
+                .isLessThan(0.03);
+
+        call(5000, host -> 5, host -> false);
+
+        assertThat(share(call(500, host -> 5, host -> false), "us")).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5, 30, 99})
+    void aDrainedSitePassesTheRestOfItsCallsToTheNextOne(int weight) {
+        linkWithWeights(weight, 100);
+
+        List<String> called = call(2000, host -> 5, host -> false);
+
+        assertThat(share(called, "us")).isCloseTo(weight / 100.0, within(0.02));
+        assertThat(hosts()).as("a plain list").containsExactlyInAnyOrder("ap-1", "ap-2");
+    }
+
+    @Test
+    void aDrainedSiteGetsTheCallsThatNobodyElseCanTake() {
+        linkWithWeights(10, 0);
+        assertThat(share(calledHosts(), "us")).isEqualTo(1);
+
+        linkWithWeights(0, 0);
+        assertThat(share(calledHosts(), "us")).isEqualTo(1);
+        assertThat(route().isFallback()).isTrue();
+        assertThat(route().remoteLeftOut().values()).containsOnly(InstanceState.SITE_DRAINED);
+    }
+
+    @Test
+    void aDrainedSiteKeepsItsCallsIfTheNextOneFails() {
+        linkWithWeights(10, 100);
+
+        call(200, host -> 5, host -> host.startsWith("ap"));
+
+        assertThat(share(call(1000, host -> 5, host -> host.startsWith("ap")), "us"))
+                .isGreaterThan(0.98);
+    }
+
+    private void linkWithWeights(int us, int ap) {
+        List<Instance> all = new ArrayList<>();
+        for (Instance.Remote site :
+                List.of(
+                        new Instance.Remote("ap", true, true, 0, ap),
+                        new Instance.Remote("us", true, true, 0, us))) {
+            imports(site.site(), 2).forEach(it -> all.add(it.withRemote(site)));
+        }
+        eu.hold(LINK_NODE, all, link("us", LINKED), link("ap", LINKED));
+    }
+
+    /** Makes one call after the other, and returns the hosts. */
+    private List<String> call(int count, ToIntFunction<String> millis, Predicate<String> fails) {
+        List<String> hosts = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            update();
+            Call<Instance> call = caller.pick(List.of(), now).orElseThrow();
+            Instance chosen = call.instance();
+            now += millis.applyAsInt(chosen.host()) * MILLI;
+            call.end(fails.test(chosen.host()) ? Outcome.ERROR : Outcome.SUCCESS, now);
+            hosts.add(chosen.host());
+        }
+        return hosts;
+    }
+
+    private List<String> calledHosts() {
+        return call(50, host -> 5, host -> false);
+    }
+
+    /** Lets a call and its check fail for each instance of a site. */
+    private void refuse(String site) {
+        update();
+        for (Instance instance : caller.offer(Offer.ALL, now)) {
+            if (instance.host().startsWith(site)) {
+                caller.start(instance, now).end(ConnectionFailure.REFUSED, now);
+            }
+        }
+        check(host -> host.startsWith(site));
+    }
+
+    private void check(Predicate<String> refuses) {
+        for (PortChecks.Check due : checks.start(now)) {
+            Caller.Check check = ((PortChecks.BalancerCheck) due).request();
+            Optional<ConnectionFailure> failure =
+                    Optional.of(ConnectionFailure.REFUSED)
+                            .filter(it -> refuses.test(check.target().host()));
+            caller.checked(check, failure, now, now);
+            checks.end(due, failure.isEmpty());
+        }
+    }
+
+    private void update() {
+        caller.update(route().candidates(it -> it), now);
+    }
+
+    private Route explained() {
+        update();
+        return Router.explain(route(), caller, now);
+    }
+
+    private static double share(List<String> hosts, String prefix) {
+        return hosts.stream().filter(it -> it.startsWith(prefix)).count() / (double) hosts.size();
+    }
+
+    private void linkBoth(SiteLink.State us, SiteLink.State ap) {
+        List<Instance> all =
+                Stream.concat(imports("ap", 2).stream(), imports("us", 2).stream()).toList();
+        eu.hold(LINK_NODE, all, link("us", us), link("ap", ap));
+    }
+
+    private static Instance local(int number) {
+        return Instance.of("orders", "orders-" + number, "eu-" + number, 8080);
+    }
+
+    private Route route() {
+        return router.route(eu.catalog(), "orders");
+    }
+
+    private List<String> hosts() {
+        return route().instances().stream().map(Instance::host).toList();
+    }
+}

@@ -1,0 +1,189 @@
+package io.gossipdiscovery.internal.catalog;
+
+import static io.gossipdiscovery.internal.balancer.ConnectionFailure.REFUSED;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.routing.Candidate;
+import io.gossipdiscovery.routing.Priority;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Tests which priority each instance gets. Each instance has a number. */
+class RouterTest {
+    private final Map<Integer, Member> members = new TreeMap<>();
+    private final CatalogKeeper keeper = new CatalogKeeper();
+    private CatalogSnapshot catalog = CatalogSnapshot.empty();
+    private Router router = Router.create();
+    private long generation = 1;
+
+    @Test
+    void eachGroupIsCalledOnlyIfAllBetterOnesAreEmpty() {
+        add("up", "suspect", "draining", "dead", "down");
+        assertThat(route().leftOut().values())
+                .containsExactly(
+                        InstanceState.SUSPECT,
+                        InstanceState.DRAINING,
+                        InstanceState.DOWN,
+                        InstanceState.DEAD);
+
+        for (int best = 0; best <= 3; best++) {
+            assertThat(called()).containsExactly(best);
+            assertThat(route().isFallback()).isEqualTo(best > 0);
+            set(best, "left");
+        }
+        assertThat(called()).isEmpty();
+    }
+
+    @Test
+    void anInstanceInDoubtIsALastResortAndOneThatIsWithheldIsNoCandidate() {
+        add("up", "flapping", "suspect", "draining", "dead", "down", "up");
+        router = router.withFilter(it -> !it.id().equals("6"));
+
+        assertThat(route().candidates(Instance::id))
+                .extracting(Candidate::instance, Candidate::priority, Candidate::rank)
+                .containsExactly(
+                        tuple("0", Priority.HEALTHY, 0),
+                        tuple("1", Priority.LAST_RESORT, 0),
+                        tuple("2", Priority.LAST_RESORT, 1),
+                        tuple("3", Priority.LAST_RESORT, 2),
+                        tuple("4", Priority.LAST_RESORT, 3));
+    }
+
+    @Test
+    void filtersComeFirstAndAllMustAccept() {
+        add("up", "up", "suspect");
+        router =
+                router.withFilter(it -> !it.id().equals("0"))
+                        .withFilter(it -> !it.id().equals("1"));
+
+        assertThat(called()).containsExactly(2);
+        assertThat(route().leftOut().values())
+                .containsExactly(InstanceState.FILTERED, InstanceState.FILTERED);
+    }
+
+    @Test
+    void filtersAreAskedOnceUntilAnInstanceChanges() {
+        AtomicInteger asked = new AtomicInteger();
+        router = router.withFilter(it -> asked.incrementAndGet() > 1);
+        add("up", "up", "up");
+        Route before = route();
+
+        assertThat(router.route(catalog, "CART")).isSameAs(before);
+        assertThat(asked).hasValue(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, 1", "5, 5, 5", "4, 3, 4", "4, 5, 9", "1, 9, 10"})
+    void flappingNeverTakesMoreThanHalfOfTheInstances(int healthy, int flapping, int called) {
+        for (int i = 0; i < healthy + flapping; i++) {
+            set(i, i < flapping ? "flapping" : "up");
+        }
+
+        assertThat(called()).hasSize(called);
+    }
+
+    @Test
+    void instancesThatCannotBeCalledDoNotCountAsTheOtherHalf() {
+        add("up", "flapping", "flapping", "down", "suspect");
+
+        assertThat(called()).containsExactly(0, 1, 2);
+    }
+
+    @Test
+    void aCallerExplainsItsEjectionsUntilANewProcessHasTheAddress() {
+        Caller<Instance> caller = Caller.create(Target::of, new Random(1)::nextDouble);
+        add("up", "up");
+        caller.update(route().candidates(it -> it), 0);
+        caller.start(cart(0), 0).end(REFUSED, 0);
+        caller.wantedChecks().forEach(it -> caller.checked(it, Optional.of(REFUSED), 0, 0));
+
+        Route explained = Router.explain(route(), caller, 0);
+        assertThat(explained.instances()).containsExactly(cart(1));
+        assertThat(explained.leftOut().values()).containsExactly(InstanceState.EJECTED);
+
+        generation++;
+        set(0, "up");
+        caller.update(route().candidates(it -> it), 0);
+        assertThat(Router.explain(route(), caller, 0).instances()).hasSize(2);
+    }
+
+    @Test
+    void aTargetIgnoresCaseAndTheBracketsOfAnAddress() {
+        assertThat(new Target("[::A]", 80))
+                .isEqualTo(new Target("::a", 80))
+                .hasToString("[::a]:80");
+    }
+
+    private void add(String... states) {
+        for (String state : states) {
+            set(members.size(), state);
+        }
+    }
+
+    private void set(int number, String state) {
+        if (state.equals("dead")) {
+            set(number, "up");
+        }
+        Instance instance =
+                switch (state) {
+                    case "draining" -> cart(number).withStatus(InstanceStatus.DRAINING);
+                    case "down" -> cart(number).withStatus(InstanceStatus.DOWN);
+                    default -> cart(number);
+                };
+        MemberStatus status =
+                switch (state) {
+                    case "suspect" -> MemberStatus.SUSPECT;
+                    case "dead" -> MemberStatus.DEAD;
+                    case "left" -> MemberStatus.LEFT;
+                    default -> MemberStatus.ALIVE;
+                };
+        members.put(
+                number,
+                new Member(
+                        new NodeId(Address.v4(0x0a000001 + number, 7946), generation),
+                        status,
+                        1,
+                        Optional.of(NodeMetadata.first(Map.of()).next(List.of(instance))),
+                        state.equals("flapping"),
+                        state.equals("suspect"),
+                        state.equals("dead")));
+        List<Member> latest = new ArrayList<>(members.values());
+        keeper.update(latest, 0);
+        catalog = keeper.catalog();
+    }
+
+    private Route route() {
+        return router.route(catalog, "cart");
+    }
+
+    private List<Integer> called() {
+        return route().instances().stream().map(it -> Integer.valueOf(it.id())).toList();
+    }
+
+    private static Instance cart(int number) {
+        return Instance.of("cart", "" + number, "::1", 8000 + number);
+    }
+}

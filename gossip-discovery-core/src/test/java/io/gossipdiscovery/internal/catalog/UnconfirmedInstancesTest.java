@@ -1,0 +1,524 @@
+package io.gossipdiscovery.internal.catalog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.swim.TestNode;
+import io.gossipdiscovery.internal.transport.TcpProbe.Result;
+import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.model.SiteLink;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** What a node does with the instances of members that it has lost. Member 1 is the node itself. */
+class UnconfirmedInstancesTest {
+    private static final Duration A_MOMENT = Duration.ofMillis(1100);
+    private static final Duration STEP = Duration.ofMillis(100);
+    private static final Duration A_WHILE = Duration.ofSeconds(10);
+
+    private final CatalogKeeper keeper = new CatalogKeeper();
+    private final Map<Integer, Member> members = new TreeMap<>();
+    private final Map<String, Result> ports = new HashMap<>();
+    private long now = Long.MAX_VALUE - 5;
+    private int checks;
+    private final Caller<String> caller = Caller.create(it -> new Target(it, 1), () -> 0);
+    private boolean isCalling = true;
+
+    UnconfirmedInstancesTest() {
+        members.put(1, member(1, MemberStatus.ALIVE, List.of()));
+        keeper.checks().add(new PortChecks.Balancer("Orders", caller));
+    }
+
+    @Test
+    void anInstanceWhosePortAcceptsStaysAlsoAfterItsMemberIsForgotten() {
+        lose(2);
+        members.remove(2);
+        update();
+
+        pass(Duration.ofHours(3));
+
+        assertThat(called()).containsExactly("2");
+        assertThat(checks).as("one check a second").isBetween(10_790, 10_810);
+    }
+
+    @Test
+    void aRefusalEndsAnInstanceAlthoughAnotherProgramOpensThePortAtOnce() {
+        lose(2);
+        setPorts(Result.REFUSED, 2);
+        pass(A_MOMENT);
+        assertThat(called()).isEmpty();
+
+        setPorts(Result.ACCEPTED, 2);
+        pass(A_WHILE);
+
+        assertThat(keeper.catalog().services()).isEmpty();
+        assertThat(keeper.waitNanos()).isEmpty();
+    }
+
+    @Test
+    void silenceOnlySuspendsAnInstanceWhileTheNodeReachesNobody() {
+        lose(2);
+        setPorts(Result.NO_REPLY, 2);
+        pass(A_WHILE);
+        assertThat(called()).isEmpty();
+
+        setPorts(Result.ACCEPTED, 2);
+        pass(A_MOMENT);
+
+        assertThat(called()).containsExactly("2");
+    }
+
+    @Test
+    void silenceEndsAnInstanceIfTheNodeReachesOthers() {
+        lose(2, 3);
+        setPorts(Result.NO_REPLY, 2);
+        pass(A_WHILE);
+
+        setPorts(Result.ACCEPTED, 2);
+        pass(A_WHILE);
+
+        assertThat(called()).containsExactly("3");
+    }
+
+    @Test
+    void aNodeThatLosesAllPortsAtOnceSuspectsItself() {
+        lose(2, 3, 4);
+        for (Result failure : List.of(Result.NO_REPLY, Result.REFUSED)) {
+            setPorts(failure, 2, 3, 4);
+            pass(A_WHILE);
+
+            assertThat(called()).containsExactly("2", "3", "4");
+        }
+    }
+
+    @Test
+    void manyRefusalsCountIfTheNodeHasAPeer() {
+        members.put(9, member(9, MemberStatus.ALIVE, List.of()));
+        lose(2, 3, 4);
+        setPorts(Result.REFUSED, 2, 3, 4);
+
+        pass(A_MOMENT);
+
+        assertThat(called()).isEmpty();
+    }
+
+    @Test
+    void anErrorOfThisMachineIsNoEvidence() {
+        lose(2, 3);
+        setPorts(Result.LOCAL_ERROR, 2);
+
+        pass(A_WHILE);
+
+        assertThat(called()).containsExactly("2", "3");
+    }
+
+    @Test
+    void aCheckThatTimesOutDuringAPauseIsNoEvidence() {
+        set(2, MemberStatus.ALIVE);
+        set(2, MemberStatus.DEAD);
+        var check = (PortChecks.InstanceCheck) keeper.advance(now).get(0);
+
+        now += A_WHILE.toNanos();
+        keeper.checked(check, Result.NO_REPLY, now);
+        keeper.advance(now);
+
+        assertThat(called()).containsExactly("2");
+    }
+
+    @Test
+    void aSuspectThatRefusesGetsCallsAgainWhenItsNodeReplies() {
+        set(2, MemberStatus.SUSPECT);
+        setPorts(Result.REFUSED, 2);
+        pass(A_WHILE);
+        assertThat(called()).isEmpty();
+
+        set(2, MemberStatus.ALIVE);
+
+        assertThat(called()).containsExactly("2");
+    }
+
+    @Test
+    void deadInstancesThatAnswerRelieveAHealthyMinority() {
+        set(9, MemberStatus.ALIVE);
+        set(3, MemberStatus.ALIVE);
+        lose(2);
+        assertThat(called()).containsExactly("3", "9");
+
+        lose(3);
+        assertThat(called()).containsExactly("9", "2", "3");
+    }
+
+    @Test
+    void replacedInstancesBehindAProxyDoNotAddUpToAMajority() {
+        set(9, MemberStatus.ALIVE);
+        set(2, MemberStatus.ALIVE);
+        for (int number = 2; number < 6; number++) {
+            lose(number);
+            set(number + 1, MemberStatus.ALIVE);
+        }
+        pass(A_WHILE);
+
+        assertThat(keeper.catalog().all("orders")).filteredOn(it -> !it.isAnnounced()).hasSize(4);
+        assertThat(called()).containsExactly("6", "9");
+    }
+
+    @Test
+    void frozenInstancesRelieveNobodyUntilTheyAnswerAgain() {
+        set(9, MemberStatus.ALIVE);
+        setPorts(Result.STALLED, 2, 3);
+        lose(2, 3);
+        pass(A_WHILE);
+        assertThat(called()).containsExactly("9");
+
+        setPorts(Result.ACCEPTED, 2, 3);
+        pass(A_MOMENT);
+        assertThat(called()).containsExactly("9", "2", "3");
+    }
+
+    @Test
+    void aPortThatWasSilentRelievesNobodyBecauseAnotherProgramMayHaveIt() {
+        set(9, MemberStatus.ALIVE);
+        setPorts(Result.NO_REPLY, 2, 3, 4);
+        lose(2, 3, 4);
+        pass(A_WHILE);
+        setPorts(Result.ACCEPTED, 2, 3, 4);
+        pass(A_WHILE);
+
+        assertThat(keeper.catalog().all("orders")).filteredOn(it -> !it.isAnnounced()).hasSize(3);
+        assertThat(called()).containsExactly("9");
+    }
+
+    @Test
+    void suspectAndLostInstancesThatAnswerShareTheCalls() {
+        set(9, MemberStatus.ALIVE);
+        lose(2, 3);
+        set(9, MemberStatus.SUSPECT);
+
+        assertThat(called()).containsExactly("9", "2", "3");
+    }
+
+    @Test
+    void anInstanceThatForbidsChecksExpiresOnlyWhileTheNodeHasPeers() {
+        for (MemberStatus status : List.of(MemberStatus.ALIVE, MemberStatus.DEAD)) {
+            for (int number = 2; number <= 4; number++) {
+                members.put(
+                        number,
+                        member(
+                                number,
+                                status,
+                                List.of(instance(number).withMetadata(Instance.PROBE, "false"))));
+            }
+            update();
+        }
+        pass(Duration.ofHours(1));
+        addPeer();
+
+        pass(UnconfirmedInstances.EXPIRY.minus(STEP));
+        assertThat(called()).containsExactly("2", "3", "4");
+        pass(STEP);
+        assertThat(keeper.catalog().services()).isEmpty();
+        assertThat(checks).isZero();
+    }
+
+    /** MariaDB blocks a host after 100 connections without a login. */
+    @Test
+    void aPortThatNobodyCallsIsCheckedAfterPausesThatKeepDoubling() {
+        isCalling = false;
+        hold(2, 1, Holding.BESIDE, instances(2, 2));
+        stop(2);
+
+        pass(Duration.ofMinutes(2));
+        assertThat(checks).isEqualTo(5);
+        pass(Duration.ofDays(1));
+        assertThat(checks).isEqualTo(15);
+        assertThat(called()).containsExactly("2");
+    }
+
+    @Test
+    void failedChecksDoNotStartThePausesAgain() {
+        isCalling = false;
+        lose(2);
+        int accepted = 0;
+
+        for (int minute = 0; minute < 600; minute++) {
+            setPorts(Result.NO_REPLY, 2);
+            pass(Duration.ofSeconds(20));
+            setPorts(Result.ACCEPTED, 2);
+            int before = checks;
+            pass(Duration.ofSeconds(40));
+            accepted += checks - before;
+        }
+
+        assertThat(accepted).isBetween(1, 15);
+    }
+
+    @Test
+    void theInstancesOfAStoppedHolderGetTwoChecksInTenSeconds() {
+        isCalling = false;
+        hold(2, 1, Holding.ELSEWHERE, instances(101, 200));
+
+        stop(2);
+        pass(A_WHILE);
+
+        assertThat(checks).isEqualTo(200);
+        assertThat(called()).hasSize(100);
+    }
+
+    @Test
+    void aStaleResultPromotesNothingUntilTheServiceIsCalled() {
+        isCalling = false;
+        set(9, MemberStatus.ALIVE);
+        lose(2, 3);
+        assertThat(called()).containsExactly("9", "2", "3");
+
+        pass(Duration.ofHours(1));
+        assertThat(called()).containsExactly("9");
+
+        isCalling = true;
+        pass(STEP);
+        assertThat(called()).containsExactly("9", "2", "3");
+    }
+
+    @Test
+    void anAgentThatRestartsWithOtherAddressesHasOnlyTheLatestCalled() {
+        for (int number = 2; number <= 5; number++) {
+            hold(20, number, Holding.ELSEWHERE, instances(number, number));
+            assertThat(called()).containsExactly(String.valueOf(number));
+            pass(A_WHILE);
+            assertThat(called()).containsExactly(String.valueOf(number));
+            stop(20);
+            pass(A_WHILE);
+            assertThat(called()).containsExactly(String.valueOf(number));
+        }
+    }
+
+    @Test
+    void anInstanceEndsWhenALiveMemberAnnouncesAnotherAtItsAddress() {
+        hold(20, 1, Holding.ELSEWHERE, instances(2, 2));
+        stop(20);
+        lose(3);
+
+        hold(
+                21,
+                1,
+                Holding.ELSEWHERE,
+                List.of(instance(2).withService("mail"), instance(3).withService("mail")));
+
+        assertThat(keeper.catalog().services()).containsExactly("mail");
+    }
+
+    @Test
+    void theClientsOfARestartingBridgeKeepTheirCallsInThisSite() {
+        hold(
+                10,
+                1,
+                Holding.ELSEWHERE,
+                Sites.imports("us", 1),
+                Sites.link("us", SiteLink.State.LINKED));
+        hold(20, 1, Holding.ELSEWHERE, instances(2, 3));
+
+        stop(20);
+        pass(STEP);
+
+        assertThat(called()).containsExactly("2", "3");
+    }
+
+    @Test
+    void anOverdueClientLosesItsCallsOnlyIfItsPortRefuses() {
+        isCalling = false;
+        addPeer();
+        setPorts(Result.REFUSED, 2);
+        setPorts(Result.NO_REPLY, 3);
+
+        hold(1, 1, Holding.OVERDUE, instances(2, 4));
+        pass(A_WHILE);
+        assertThat(keeper.catalog().all("orders"))
+                .extracting(CatalogEntry::state)
+                .containsExactly(
+                        InstanceState.UNREACHABLE, InstanceState.OVERDUE, InstanceState.OVERDUE);
+        assertThat(called()).containsExactly("3", "4");
+
+        hold(1, 1, Holding.ELSEWHERE, instances(2, 4));
+        assertThat(called()).containsExactly("2", "3", "4");
+    }
+
+    @Test
+    void theImportsOfAStoppedLinkNodeEndWithTheirSiteWhenTheirPortsRefuse() {
+        addPeer();
+        hold(
+                10,
+                1,
+                Holding.ELSEWHERE,
+                Sites.imports("us", 2),
+                Sites.link("us", SiteLink.State.LINKED));
+        stop(10);
+        pass(UnconfirmedInstances.EXPIRY.multipliedBy(2));
+        assertThat(called()).as("time alone ends nothing").hasSize(2);
+
+        ports.putAll(Map.of("orders-1", Result.REFUSED, "orders-2", Result.REFUSED));
+        pass(A_MOMENT);
+
+        assertThat(keeper.catalog().sites()).isEmpty();
+        assertThat(keeper.catalog().services()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"us, LINKED, 0", "us, DISCONNECTED, 1", "ap, LINKED, 0", "af, LINKED, 1"})
+    void anImportExpiresIfALinkNodeThatShouldHaveItDoesNot(
+            String site, SiteLink.State state, int left) {
+        hold(
+                10,
+                1,
+                Holding.ELSEWHERE,
+                Sites.imports("us", 1),
+                Sites.link("ap", SiteLink.State.LINKED),
+                Sites.link("us", SiteLink.State.LINKED));
+        stop(10);
+
+        hold(11, 1, Holding.ELSEWHERE, List.of(), Sites.link(site, state));
+        pass(UnconfirmedInstances.EXPIRY.plus(STEP));
+
+        assertThat(keeper.catalog().all("orders--us")).hasSize(left);
+    }
+
+    @Test
+    void theImportsOfALostLinkNodeShareTheCallsWhileTheirFirstChecksRun() {
+        List<HeldInstance> imports =
+                Sites.imports("us", 2).stream()
+                        .map(it -> new HeldInstance(it, Holding.ELSEWHERE, 1, false))
+                        .toList();
+        List<SiteLink> links = List.of(Sites.link("us", SiteLink.State.LINKED));
+        NodeMetadata metadata = new NodeMetadata(1, new TreeMap<>(), List.of(), imports, links);
+        for (MemberStatus status : List.of(MemberStatus.ALIVE, MemberStatus.DEAD)) {
+            members.put(2, new Member(TestNode.nodeId(2, 1), status, 1, Optional.of(metadata)));
+            update();
+        }
+
+        now += A_WHILE.toNanos(); // no other link node has taken them over
+
+        keeper.checked((PortChecks.InstanceCheck) keeper.advance(now).get(0), Result.ACCEPTED, now);
+        keeper.advance(now + STEP.toNanos());
+
+        assertThat(keeper.catalog().all("orders--us"))
+                .filteredOn(CatalogEntry::isAnswering)
+                .hasSize(1);
+        assertThat(Router.create().route(keeper.catalog(), "orders--us").instances()).hasSize(2);
+    }
+
+    private void lose(int... numbers) {
+        for (int number : numbers) {
+            set(number, MemberStatus.ALIVE);
+        }
+        for (int number : numbers) {
+            set(number, MemberStatus.DEAD);
+        }
+        pass(A_MOMENT);
+    }
+
+    private void set(int number, MemberStatus status) {
+        members.put(number, member(number, status, List.of(instance(number))));
+        update();
+    }
+
+    private void update() {
+        keeper.update(List.copyOf(members.values()), now);
+    }
+
+    private void setPorts(Result result, int... numbers) {
+        for (int number : numbers) {
+            ports.put(String.valueOf(number), result);
+        }
+    }
+
+    private void pass(Duration time) {
+        Duration step =
+                time.toSeconds() >= 20 && time.toMillisPart() == 0 ? Duration.ofSeconds(1) : STEP;
+        for (long left = time.dividedBy(step); left > 0; left--) {
+            now += step.toNanos();
+            if (isCalling) {
+                caller.foundNoInstance(now);
+            }
+            List<PortChecks.Check> due;
+            while (!(due = keeper.advance(now)).isEmpty()) {
+                for (PortChecks.Check it : due) {
+                    var check = (PortChecks.InstanceCheck) it;
+                    checks++;
+                    keeper.checked(
+                            check, ports.getOrDefault(check.instance().id(), Result.ACCEPTED), now);
+                }
+            }
+        }
+    }
+
+    private void hold(
+            int number,
+            long generation,
+            Holding holding,
+            List<Instance> instances,
+            SiteLink... links) {
+        List<HeldInstance> held =
+                instances.stream().map(it -> new HeldInstance(it, holding, 1, false)).toList();
+        var metadata = new NodeMetadata(1, new TreeMap<>(), List.of(), held, List.of(links));
+        members.put(
+                number,
+                new Member(
+                        TestNode.nodeId(number, generation),
+                        MemberStatus.ALIVE,
+                        1,
+                        Optional.of(metadata)));
+        update();
+    }
+
+    private void stop(int number) {
+        Member member = members.get(number);
+        members.put(number, new Member(member.id(), MemberStatus.LEFT, 1, member.metadata()));
+        update();
+    }
+
+    private void addPeer() {
+        members.put(99, member(99, MemberStatus.ALIVE, List.of()));
+        update();
+    }
+
+    private static List<Instance> instances(int first, int last) {
+        return IntStream.rangeClosed(first, last)
+                .mapToObj(UnconfirmedInstancesTest::instance)
+                .toList();
+    }
+
+    private List<String> called() {
+        return Router.create().route(keeper.catalog(), "orders").instances().stream()
+                .map(Instance::id)
+                .toList();
+    }
+
+    private static Instance instance(int number) {
+        return Instance.of("orders", String.valueOf(number), "10.9.0." + number, 8080);
+    }
+
+    private static Member member(int number, MemberStatus status, List<Instance> instances) {
+        return new Member(
+                TestNode.nodeId(number, 1),
+                status,
+                1,
+                Optional.of(new NodeMetadata(1, new TreeMap<>(), instances)));
+    }
+}
