@@ -75,6 +75,12 @@
             <artifactId>spring-boot-test</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- For its network in memory. -->
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-test</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

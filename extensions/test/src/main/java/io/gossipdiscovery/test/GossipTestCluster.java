@@ -2,9 +2,9 @@ package io.gossipdiscovery.test;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.MemoryNetwork;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.test.internal.MemoryCluster;
+import io.gossipdiscovery.test.internal.MemoryNetwork;
 
 import java.time.Duration;
 import java.util.Collections;

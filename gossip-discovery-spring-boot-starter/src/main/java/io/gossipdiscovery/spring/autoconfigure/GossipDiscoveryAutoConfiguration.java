@@ -2,7 +2,6 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeStarter;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
@@ -13,6 +12,7 @@ import io.gossipdiscovery.spring.internal.network.LoopbackWarning;
 import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.node.NodeSettings;
+import io.gossipdiscovery.spring.internal.node.NodeStarter;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
 import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static java.lang.Boolean.TRUE;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.MemoryNetwork;
-import io.gossipdiscovery.internal.node.NodeStarter;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Holding;
@@ -16,6 +14,8 @@ import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
+import io.gossipdiscovery.spring.internal.node.NodeStarter;
+import io.gossipdiscovery.test.internal.MemoryNetwork;
 
 import org.awaitility.Awaitility;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -293,7 +293,7 @@ final class Cluster implements AutoCloseable {
 
         @Bean
         NodeStarter network() {
-            return new MemoryNetwork();
+            return new MemoryNetwork()::start;
         }
     }
 }

@@ -1,9 +1,10 @@
 package io.gossipdiscovery.spring.test;
 
-import io.gossipdiscovery.internal.node.MemoryNetwork;
+import io.gossipdiscovery.spring.internal.node.NodeStarter;
 import io.gossipdiscovery.spring.internal.settings.TestIsolation;
 import io.gossipdiscovery.test.GossipTestCluster;
 import io.gossipdiscovery.test.internal.MemoryCluster;
+import io.gossipdiscovery.test.internal.MemoryNetwork;
 
 import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -31,8 +32,8 @@ record GossipTestContextCustomizer(ClusterSpec spec) implements ContextCustomize
         MemoryNetwork network = new MemoryNetwork();
         add(
                 registry,
-                MemoryNetwork.class,
-                new RootBeanDefinition(MemoryNetwork.class, () -> network));
+                NodeStarter.class,
+                new RootBeanDefinition(NodeStarter.class, () -> network::start));
         add(
                 registry,
                 TestClusterLifecycle.class,

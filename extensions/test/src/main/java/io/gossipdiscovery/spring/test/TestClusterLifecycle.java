@@ -2,10 +2,10 @@ package io.gossipdiscovery.spring.test;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.MemoryNetwork;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.test.GossipTestCluster;
 import io.gossipdiscovery.test.internal.MemoryCluster;
+import io.gossipdiscovery.test.internal.MemoryNetwork;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.context.SmartLifecycle;

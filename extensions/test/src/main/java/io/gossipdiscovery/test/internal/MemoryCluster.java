@@ -6,7 +6,6 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.MemoryNetwork;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.test.GossipTestCluster;

@@ -7,13 +7,13 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
-import io.gossipdiscovery.internal.node.NodeStarter;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.internal.node.NodeStarter;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;

@@ -3,11 +3,11 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
-import io.gossipdiscovery.internal.node.NodeStarter;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.spring.internal.node.NodeStarter;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;

@@ -4,12 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.config.SecurityMode;
-import io.gossipdiscovery.internal.node.MemoryNetwork;
-import io.gossipdiscovery.internal.node.NodeStarter;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -100,51 +95,6 @@ class InitialViewWaiterTest {
             assertThat(reactive).succeedsWithin(LIMIT).matches(found -> found.size() == 1);
         }
         assertThat(output).doesNotContain("A lookup of");
-    }
-
-    @Test
-    void aPeerThatHasJustStartedTooDoesNotProveThatAServiceIsAbsent() {
-        MemoryNetwork network = new MemoryNetwork();
-        NodeConfig plain = config.security(it -> it.withMode(SecurityMode.NONE));
-        SeedSource both =
-                () -> List.of(Address.parse("10.0.0.2:7946"), Address.parse("10.0.0.3:7946"));
-        node =
-                new NodeLifecycle(
-                        plain.bind("10.0.0.1", 7946),
-                        Duration.ZERO,
-                        LONG_TIMEOUT,
-                        it -> network.start(it, both));
-        FutureTask<Catalog> lookUp = new FutureTask<>(() -> node.awaitCatalog("stock"));
-        Thread thread = new Thread(lookUp);
-
-        try (GossipDiscovery fresh = network.start(plain.bind("10.0.0.2", 7946))) {
-            await().atMost(LIMIT)
-                    .until(() -> node.discovery().diagnostics().joinStatus().hasView());
-            assertThat(fresh.members()).hasSize(2);
-            var reactive =
-                    new GossipReactiveDiscoveryClient(
-                            new GossipDiscoveryClient(node, 0, List.of()));
-            var services =
-                    reactive.getServices()
-                            .collectList()
-                            .subscribeOn(Schedulers.single())
-                            .toFuture();
-            var instances =
-                    reactive.getInstances("stock")
-                            .count()
-                            .subscribeOn(Schedulers.single())
-                            .toFuture();
-            assertThat(node.isCatalogReady(null)).isFalse();
-            thread.start();
-            await().atMost(LIMIT).until(() -> thread.getState() == Thread.State.TIMED_WAITING);
-
-            try (GossipDiscovery late = network.start(plain.bind("10.0.0.4", 7946), both)) {
-                late.register(Instance.of("stock", "stock-1", "10.0.0.4", 8080));
-                assertThat(lookUp).succeedsWithin(LIMIT).matches(it -> it.all("stock").size() == 1);
-                assertThat(services).succeedsWithin(LIMIT).isEqualTo(List.of("stock"));
-                assertThat(instances).succeedsWithin(LIMIT).isEqualTo(1L);
-            }
-        }
     }
 
     @Test

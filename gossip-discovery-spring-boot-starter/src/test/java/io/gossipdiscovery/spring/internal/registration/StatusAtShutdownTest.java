@@ -6,13 +6,13 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
-import io.gossipdiscovery.internal.node.NodeStarter;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.internal.node.NodeStarter;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 
 import org.junit.jupiter.api.AfterEach;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
-import io.gossipdiscovery.internal.node.MemoryNetwork;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.test.internal.MemoryNetwork;
 
 import org.junit.jupiter.api.Test;
 

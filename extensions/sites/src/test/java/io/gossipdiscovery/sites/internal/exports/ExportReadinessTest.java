@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
-import io.gossipdiscovery.internal.node.MemoryNetwork;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
+import io.gossipdiscovery.test.internal.MemoryNetwork;
 
 import org.junit.jupiter.api.Test;
 

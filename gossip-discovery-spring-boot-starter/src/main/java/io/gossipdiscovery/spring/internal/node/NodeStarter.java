@@ -1,13 +1,15 @@
-package io.gossipdiscovery.internal.node;
+package io.gossipdiscovery.spring.internal.node;
 
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.Network;
+import io.gossipdiscovery.internal.node.RunningNode;
 
 import java.util.List;
 
 /**
- * Starts nodes on a network. The Spring Boot starter uses a bean of this type if there is one,
- * which is how tests run without sockets.
+ * Starts the application's node. A bean of this type replaces {@link #SOCKETS}, which is how
+ * {@code @GossipTest} runs the node on a network in memory.
  */
 @FunctionalInterface
 public interface NodeStarter {

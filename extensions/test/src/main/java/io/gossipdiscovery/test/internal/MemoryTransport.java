@@ -1,4 +1,4 @@
-package io.gossipdiscovery.internal.node;
+package io.gossipdiscovery.test.internal;
 
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;

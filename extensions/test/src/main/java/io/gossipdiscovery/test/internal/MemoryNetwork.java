@@ -1,8 +1,10 @@
-package io.gossipdiscovery.internal.node;
+package io.gossipdiscovery.test.internal;
 
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.Network;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.Transport;
@@ -25,7 +27,7 @@ import java.util.Set;
  * <p>Networks are separate: the same address can be used in each. Port 0 takes the next free port
  * from {@link #FIRST_PORT}. Thread-safe.
  */
-public final class MemoryNetwork implements NodeStarter {
+public final class MemoryNetwork {
     /** Port of the first node that binds port 0. */
     public static final int FIRST_PORT = 7946;
 
@@ -34,9 +36,9 @@ public final class MemoryNetwork implements NodeStarter {
     private final Map<Address, MemoryTransport> bound = new HashMap<>();
     private Set<Address> cutOff = Set.of();
 
-    @Override
-    public RunningNode start(NodeConfig config, SeedSource... seeds) {
-        return RunningNode.start(config, List.of(seeds), new InMemory());
+    /** Starts a node on this network, with further seeds beside those in its settings. */
+    public RunningNode start(NodeConfig config, SeedSource... moreSeeds) {
+        return RunningNode.start(config, List.of(moreSeeds), new InMemory());
     }
 
     /**
