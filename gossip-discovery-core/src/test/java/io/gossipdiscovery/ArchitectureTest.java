@@ -1,6 +1,9 @@
 package io.gossipdiscovery;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -14,7 +17,14 @@ import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
+import io.gossipdiscovery.config.DisseminationMode;
 import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.messaging.EventsLost;
+import io.gossipdiscovery.messaging.UserEvent;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.Visibility;
 
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -66,6 +76,31 @@ class ArchitectureTest {
                     .resideInAnyPackage(LAYERS.subList(0, i).toArray(new String[0]))
                     .check(CLASSES);
         }
+    }
+
+    @Test
+    void theProtocolDoesNotKnowWhatItCarries() {
+        classes()
+                .that()
+                .resideInAPackage("io.gossipdiscovery.internal.swim..")
+                .should()
+                .onlyDependOnClassesThat(
+                        resideOutsideOfPackage("io.gossipdiscovery..")
+                                .or(
+                                        resideInAnyPackage(
+                                                "..internal.swim..",
+                                                "..internal.config..",
+                                                "..internal.common.."))
+                                .or(
+                                        belongToAnyOf(
+                                                Address.class,
+                                                NodeId.class,
+                                                MemberStatus.class,
+                                                Visibility.class,
+                                                UserEvent.class,
+                                                EventsLost.class,
+                                                DisseminationMode.class)))
+                .check(CLASSES);
     }
 
     @Test

@@ -2,12 +2,13 @@ package io.gossipdiscovery.internal.client;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
+import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.report.EndedInstance;
-import io.gossipdiscovery.internal.report.MemberDetails;
-import io.gossipdiscovery.internal.swim.membership.ReceivedMetadata;
+import io.gossipdiscovery.internal.report.Query;
+import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
+import io.gossipdiscovery.internal.swim.message.MemberMetadata;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.PacketReader;
@@ -16,6 +17,7 @@ import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
+import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
 import io.gossipdiscovery.internal.transport.Frame;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.transport.encryption.KeyRing;
@@ -26,10 +28,8 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.model.NodeMetadata;
 
-import org.jspecify.annotations.Nullable;
-
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -41,7 +41,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Queries nodes over TCP without joining their cluster. The command line and {@code NodeReader} are
@@ -173,55 +172,55 @@ public final class NodeClient {
         return members(ask(seed, new Message.ViewRequest()));
     }
 
-    private List<Member> members(Answer answer) throws IOException {
-        List<Rumor> rumors = new ArrayList<>();
-        int parts = 0;
-
-        for (Packet part : answer.parts()) {
-            boolean isNext = part.message() instanceof Message.View view && view.part() == parts++;
-            if (!isNext && !(part.message() instanceof Message.Unknown)) {
-                throw unexpected(part);
+    private static List<Member> members(Answer answer) throws IOException {
+        Map<NodeId, MemberMetadata> metadata = new HashMap<>();
+        List<Rumor.StatusRumor> statuses = new ArrayList<>();
+        for (Packet part : answer.parts(Message.View.class)) {
+            for (Rumor rumor : part.rumors()) {
+                if (rumor instanceof Rumor.StatusRumor status) {
+                    statuses.add(status);
+                } else if (rumor instanceof Rumor.Metadata it) {
+                    metadata.put(it.about(), MemberMetadata.read(it));
+                }
             }
-            rumors.addAll(part.rumors());
         }
-        return members(rumors, answer.here());
+        MemberDecoder decoder = new MemberDecoder(answer.here(), call -> {});
+        for (Rumor.StatusRumor it : statuses) {
+            // A view does not say whether a member is flapping, or may still run although it is
+            // dead.
+            boolean isSuspect = it.status() == MemberStatus.SUSPECT;
+            decoder.snapshotChanged(
+                    null,
+                    new MemberSnapshot(
+                            it.about(),
+                            it.status(),
+                            it.incarnation(),
+                            metadata.get(it.about()),
+                            false,
+                            isSuspect,
+                            false));
+        }
+        return decoder.members();
     }
 
     /**
-     * Asks a node for the status of each member and the times of its latest traffic with it. The
-     * members' histories are not included.
+     * Asks a node a question.
+     *
+     * @param node the address that the node advertises
      */
-    public List<MemberDetails> details(Address node) throws IOException {
-        return askForDetails(node, null);
+    public <A> A query(Address node, Query<A> query) throws IOException {
+        return decode(query, askMember(node, new Message.Query(query.encode())));
     }
 
-    /**
-     * Asks a node for one member's status, traffic times and history. Returns empty if the node
-     * does not know the member.
-     */
-    public Optional<MemberDetails> details(Address node, Address member) throws IOException {
-        return askForDetails(node, member).stream().findFirst();
-    }
-
-    /**
-     * Returns the instances that a node has seen stop, crash or deregister in the last hour, oldest
-     * first, without their metadata. The times are those of the node's clock.
-     */
-    public List<EndedInstance> endedInstances(Address node) throws IOException {
-        Packet answer = askMember(node, new Message.EndedRequest()).last();
-        if (answer.message() instanceof Message.Ended ended) {
-            return List.copyOf(ended.instances());
+    private static <A> A decode(Query<A> query, Answer answer) throws IOException {
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        for (Packet part : answer.parts(Message.QueryReply.class)) {
+            if (part.message() instanceof Message.QueryReply reply) {
+                content.writeBytes(reply.content());
+            }
         }
-        throw unexpected(answer);
-    }
-
-    private List<MemberDetails> askForDetails(Address node, @Nullable Address member)
-            throws IOException {
-        Packet answer = askMember(node, new Message.DetailsRequest(member)).last();
-        if (answer.message() instanceof Message.Details details) {
-            return details.members();
-        }
-        throw unexpected(answer);
+        return query.decodeAnswer(content.toByteArray())
+                .orElseThrow(() -> new IOException("invalid answer: " + DropReason.MALFORMED));
     }
 
     /** Sends a request, and checks that the answer comes from the node that was asked. */
@@ -271,7 +270,7 @@ public final class NodeClient {
                 }
                 checkVersion(part);
             } while (part.message() instanceof Message.Unknown
-                    || part.message() instanceof Message.View view && !view.isLast());
+                    || part.message() instanceof Message.Part it && !it.isLast());
             return new Answer(here, parts);
         } catch (EOFException e) {
             String limit = key.isReadOnly() ? ", or it gets too many read-only queries" : "";
@@ -343,39 +342,6 @@ public final class NodeClient {
         return new IOException("unexpected answer: " + TextSanitizer.of(packet.message()));
     }
 
-    private List<Member> members(List<Rumor> rumors, Address here) {
-        Map<NodeId, NodeMetadata> metadata = new HashMap<>();
-        for (Rumor rumor : rumors) {
-            if (rumor instanceof Rumor.Metadata m) {
-                NodeMetadata decoded = ReceivedMetadata.read(m, here, reason -> {});
-                if (decoded != null) {
-                    metadata.put(m.about(), decoded);
-                }
-            }
-        }
-        return rumors.stream()
-                .filter(Rumor.StatusRumor.class::isInstance)
-                .map(Rumor.StatusRumor.class::cast)
-                .map(status -> member(status, metadata.get(status.about())))
-                .toList();
-    }
-
-    /**
-     * Builds a {@link Member} from the status and metadata in a node's answer. The answer does not
-     * say whether a member is flapping, or may still be running although declared dead, so both
-     * flags are false.
-     */
-    private static Member member(Rumor.StatusRumor rumor, @Nullable NodeMetadata metadata) {
-        return new Member(
-                rumor.about(),
-                rumor.status(),
-                rumor.incarnation(),
-                Optional.ofNullable(metadata),
-                false,
-                rumor.status() == MemberStatus.SUSPECT,
-                false);
-    }
-
     /**
      * A node's response to one request.
      *
@@ -385,6 +351,19 @@ public final class NodeClient {
     private record Answer(Address here, List<Packet> parts) {
         Packet last() {
             return parts.get(parts.size() - 1);
+        }
+
+        /** Returns the packets, if each is the next part of the expected type or is unknown. */
+        List<Packet> parts(Class<? extends Message.Part> type) throws IOException {
+            int next = 0;
+            for (Packet packet : parts) {
+                Message message = packet.message();
+                boolean isNext = type.isInstance(message) && type.cast(message).part() == next++;
+                if (!isNext && !(message instanceof Message.Unknown)) {
+                    throw unexpected(packet);
+                }
+            }
+            return parts;
         }
     }
 }

@@ -57,10 +57,10 @@ public final class Limits {
     public static final int HELD_BYTES = FULL_HELD_BYTES + 6 * 1024;
 
     /**
-     * Maximum number of problem reports in a node's metadata. It leaves room for kinds of problem
-     * that later releases may add.
+     * Maximum number of records that a node announces. Beyond those of the known kinds, it leaves
+     * room for kinds that later releases may add.
      */
-    public static final int PROBLEMS = 16;
+    public static final int RECORDS = 2 * HELD_INSTANCES + 1024;
 
     /**
      * The metadata space reserved for a node's problems, in bytes. It is enough for one problem of

@@ -2,15 +2,15 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.catalog.HeldInstances;
 import io.gossipdiscovery.internal.catalog.HeldInstanceClaims;
+import io.gossipdiscovery.internal.catalog.records.InstanceHostValidator;
+import io.gossipdiscovery.internal.catalog.records.RecordCodec;
+import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
 import io.gossipdiscovery.internal.node.engine.Supervisor;
-import io.gossipdiscovery.internal.swim.membership.InstanceHostValidator;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
@@ -58,11 +58,10 @@ public final class LocalServices {
 
     private String host;
 
-    /**
-     * Maps each kind of problem that this node has announced to its description, or to an empty
-     * value once the problem is resolved.
-     */
-    private final Map<ProblemKind, Optional<String>> problems = new ConcurrentSkipListMap<>();
+    private final Map<ProblemKind, NodeProblem> problems = new ConcurrentSkipListMap<>();
+
+    /** Used only on the event loop. */
+    private final RecordEncoder encoder;
 
     /**
      * Creates the registry of the service instances that this node offers.
@@ -79,6 +78,7 @@ public final class LocalServices {
         this.host = view.self().address().host();
         this.held = new Held(background);
         this.labels = labels;
+        this.encoder = new RecordEncoder(labels);
         this.supervisor = supervisor;
         this.isActive = isActive;
     }
@@ -179,7 +179,7 @@ public final class LocalServices {
     }
 
     private void checkLimits(List<Instance> instances, List<SiteLink> links) {
-        MetadataCodec.encode(new NodeMetadata(1, labels, instances, List.of(), links));
+        new RecordEncoder(labels).encode(instances, List.of(), links, List.of());
     }
 
     /** Announces the instances. Changes in quick succession are sent together. */
@@ -198,9 +198,13 @@ public final class LocalServices {
                                 // as LINKED. Reading in the opposite order could publish LINKED
                                 // without those instances.
                                 List<SiteLink> linksNow = links;
-                                swim.setInstances(now, instances(), held.announced(), linksNow);
-                                problems.forEach(
-                                        (kind, detail) -> swim.setProblem(now, kind, detail));
+                                swim.setRecords(
+                                        now,
+                                        encoder.encode(
+                                                instances(),
+                                                held.announced(),
+                                                linksNow,
+                                                List.copyOf(problems.values())));
                             });
         } finally {
             if (!isQueued) {
@@ -231,7 +235,7 @@ public final class LocalServices {
         private static final long EXPIRY_SECONDS = 10;
 
         private final ScheduledExecutorService background;
-        private final HeldInstanceClaims claims = new HeldInstanceClaims(MetadataCodec::size);
+        private final HeldInstanceClaims claims = new HeldInstanceClaims(RecordCodec::size);
         private boolean isWatching;
         private boolean isExpiring;
 
@@ -254,9 +258,9 @@ public final class LocalServices {
 
         @Override
         public void announce(ProblemKind kind, Optional<String> detail) {
-            Optional<String> checked = detail.map(it -> new NodeProblem(kind, it).detail());
-            if (!checked.equals(
-                    Objects.requireNonNullElse(problems.put(kind, checked), Optional.empty()))) {
+            NodeProblem next = detail.map(it -> new NodeProblem(kind, it)).orElse(null);
+            NodeProblem last = next == null ? problems.remove(kind) : problems.put(kind, next);
+            if (!Objects.equals(last, next)) {
                 publish();
             }
         }

@@ -1,19 +1,21 @@
 package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.diagnostics.JoinStatus;
+import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.engine.Engine;
 import io.gossipdiscovery.internal.node.engine.Supervisor;
 import io.gossipdiscovery.internal.report.EncryptionStatus;
+import io.gossipdiscovery.internal.report.QueryResponder;
 import io.gossipdiscovery.internal.report.SettingsComparison;
 import io.gossipdiscovery.internal.report.history.ClusterEventLogger;
 import io.gossipdiscovery.internal.report.history.DroppedInstanceLogger;
 import io.gossipdiscovery.internal.report.history.History;
-import io.gossipdiscovery.internal.swim.NodeHistorySource;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.internal.swim.runtime.TcpFault;
 import io.gossipdiscovery.internal.transport.Counters;
 import io.gossipdiscovery.internal.transport.EncryptedTransport;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
@@ -30,8 +32,10 @@ import io.gossipdiscovery.messaging.Messaging;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.Visibility;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 import java.security.SecureRandom;
@@ -86,6 +90,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     private final NodeExecutors threads;
     private final NodeState view;
     private final History history;
+    private final QueryResponder queries;
     private final WarningLogger warnings;
     private final ProblemMonitor problems;
     private final PeerSearch peerSearch;
@@ -118,6 +123,9 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
      */
     private volatile Future<?> addressCheck = CompletableFuture.completedFuture(null);
 
+    /** The decoder of the newest engine, which starts before the supervisor knows it. */
+    private volatile MemberDecoder decoder;
+
     private Node(
             NodeConfig config,
             Seeds seeds,
@@ -137,6 +145,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         view = new NodeState(self, threads, network);
         history =
                 new History(self, CLOCK, eventLoop.counters()::bytes, new ClusterEventLogger(log));
+        queries = new QueryResponder(history, () -> SelfDescription.report(this));
         view.recordWith(history::catalogChanged);
         warnings = new WarningLogger(view, !seeds.answers().isEmpty());
         problems = new ProblemMonitor(view);
@@ -236,7 +245,9 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         eventLoop.rename("gossip-" + transport.port());
         eventLoop.firstFailure().thenAccept(WarningLogger::logFailure);
         Transport encrypted = new EncryptedTransport(transport, cipher, keyWarnings);
-        return new Engine(config, self, eventLoop, encrypted, listeners, this);
+        Engine engine = new Engine(config, self, eventLoop, encrypted, listeners, this);
+        decoder = engine.decoder();
+        return engine;
     }
 
     @Override
@@ -439,7 +450,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
 
     @Override
     public void iterationEnded(Swim swim) {
-        view.publish(swim);
+        view.publish(swim, decoder);
         messaging.iterationEnded(swim);
         if (swim.joinState().hasPeer() && firstPeer.complete(null)) {
             threads.background().execute(this::firstPeerFound);
@@ -456,9 +467,15 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     }
 
     @Override
-    public NodeHistorySource historySource() {
-        return new NodeHistorySource(
-                it -> SelfDescription.historyOf(this, it), history::endedInstances);
+    public Optional<byte[]> queryReceived(Swim swim, byte[] query) {
+        return queries.answer(query, swim::traffic);
+    }
+
+    @Override
+    public void tcpFaultChanged(@Nullable TcpFault fault) {
+        services.held()
+                .announce(
+                        ProblemKind.TCP_BLOCKED, Optional.ofNullable(fault).map(decoder::describe));
     }
 
     /**

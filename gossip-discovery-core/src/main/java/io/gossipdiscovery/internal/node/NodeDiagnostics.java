@@ -13,6 +13,7 @@ import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.internal.report.MonitoredInstance;
 import io.gossipdiscovery.internal.report.NodeActivity;
 import io.gossipdiscovery.internal.report.SettingsComparison;
+import io.gossipdiscovery.internal.transport.Counters;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
@@ -26,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
@@ -190,6 +192,11 @@ public final class NodeDiagnostics implements Diagnostics {
     @Override
     public SortedMap<String, Long> counters() {
         return node.counters().snapshot();
+    }
+
+    /** Returns the names of all {@linkplain #counters counters}, which every node has. */
+    public static Set<String> counterNames() {
+        return new Counters().snapshot().keySet();
     }
 
     /**

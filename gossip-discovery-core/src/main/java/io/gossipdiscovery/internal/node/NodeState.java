@@ -4,8 +4,9 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.swim.Swim;
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -34,7 +35,7 @@ import java.util.function.Supplier;
  * except that other threads apply this node's registrations and the results of port checks. Any
  * thread may read it.
  */
-public final class NodeState implements SwimListener {
+public final class NodeState implements MemberListener {
     private final ScheduledExecutorService background;
     private final Watchers watchers;
     private final AtomicBoolean isNotifying = new AtomicBoolean();
@@ -119,17 +120,16 @@ public final class NodeState implements SwimListener {
     }
 
     /** Copies the protocol's member list, if changed, and notifies watchers. Event loop only. */
-    void publish(Swim swim) {
+    void publish(Swim swim, MemberDecoder decoder) {
         if (isChanged && !isRejoining) {
-            copyMembers(swim);
+            copyMembers(swim, decoder.members());
         }
         reachedBy = swim.reachedBy();
     }
 
-    private synchronized void copyMembers(Swim swim) {
+    private synchronized void copyMembers(Swim swim, List<Member> latest) {
         isChanged = false;
         self = swim.self();
-        List<Member> latest = swim.members();
         updateCatalog(latest);
         members = latest;
         peers = swim.peers();

@@ -1,18 +1,20 @@
 package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.report.NodeReport;
+import io.gossipdiscovery.internal.report.Query;
 import io.gossipdiscovery.internal.report.SettingsComparison;
-import io.gossipdiscovery.internal.report.history.SettingsReportFormat;
 import io.gossipdiscovery.messaging.Answers;
-import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.NodeId;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Formats this node's version, settings, health and counters for diagnostics. Omits secrets. */
+/** Collects this node's version, settings, health and counters for diagnostics. Omits secrets. */
 final class SelfDescription {
     /**
      * The name of the built-in {@code Messaging.ask} request that every node answers with its
@@ -22,25 +24,11 @@ final class SelfDescription {
 
     private SelfDescription() {}
 
-    /**
-     * Returns the recorded history of a member as text lines. If the member is this node, its
-     * settings, health and counters are appended.
-     */
-    static List<String> historyOf(Node node, Address member) {
-        List<String> lines = new ArrayList<>();
-        node.history().explain(member).steps().forEach(it -> lines.add(it.at() + " " + it.text()));
-        if (member.equals(node.view().self().address())) {
-            lines.addAll(lines(node));
-        }
-        return lines;
-    }
-
-    /** Returns the node's settings, health and counters as text lines for a bug report. */
-    private static List<String> lines(Node node) {
+    static NodeReport report(Node node) {
         NodeConfig config = node.config();
         SortedMap<String, Long> counters = new TreeMap<>(node.counters().snapshot());
         counters.values().removeIf(count -> count == 0);
-        List<String> lines = new ArrayList<>(settings(node));
+        List<String> lines = new ArrayList<>();
         lines.add("operating system: " + System.getProperty("os.name"));
         lines.add("bind: " + config.bind());
         lines.add("seeds: " + config.seeds());
@@ -48,43 +36,44 @@ final class SelfDescription {
         lines.add("local health: " + node.view().localHealth());
         lines.add("isolated: " + node.view().isIsolated());
         lines.add("unreached: " + node.isUnreached());
-        node.unreachableInstances().forEach(it -> lines.add(SettingsReportFormat.unreachable(it)));
         lines.add("counters: " + counters);
         lines.add("dropped packets: " + node.history().activity().rejections());
         if (node.view().peers() == 0) {
             lines.add("no other node found: " + node.explainSeeds());
         }
-        return lines;
+        return new NodeReport(
+                settings(node),
+                node.unreachableInstances().stream().map(Instance::key).toList(),
+                lines);
     }
 
-    /** Returns the settings that should match on all members, such as {@code probe.interval=1s}. */
-    private static List<String> settings(Node node) {
-        NodeConfig config = node.config();
+    private static SortedMap<String, String> settings(Node node) {
         String version = Node.class.getPackage().getImplementationVersion();
-        List<String> lines = new ArrayList<>();
-        lines.add("version=" + (version == null ? "unknown" : version));
-        lines.add("java=" + Runtime.version());
-        node.addedSettings().forEach((name, value) -> lines.add(name + "=" + value));
-        lines.add("security.keys=" + node.encryption().keys());
-        config.sharedSettings().forEach((name, value) -> lines.add(name + "=" + value));
-        return lines;
+        SortedMap<String, String> settings = new TreeMap<>(node.addedSettings());
+        settings.put("version", version == null ? "unknown" : version);
+        settings.put("java", Runtime.version().toString());
+        settings.put("security.keys", node.encryption().keys().toString());
+        node.config().sharedSettings().forEach((name, it) -> settings.put(name, it.toString()));
+        return settings;
     }
 
-    /** Encodes the node's settings as UTF-8 text, one {@code name=value} per line. */
+    /** Answers {@link #QUESTION} with a report that has only the settings. */
     static byte[] answer(Node node) {
-        return String.join("\n", settings(node)).getBytes(StandardCharsets.UTF_8);
+        return new Query.Report()
+                .encodeAnswer(new NodeReport(settings(node), List.of(), List.of()));
     }
 
-    /** Parses the settings that each member sent and finds the differences. */
+    /** Finds the differences between the members' answers. A malformed one counts as missing. */
     static SettingsComparison compare(Answers answers) {
-        SortedMap<String, List<String>> lines = new TreeMap<>();
-        answers.answers()
-                .forEach(
-                        (member, payload) -> {
-                            String text = new String(payload, StandardCharsets.UTF_8);
-                            lines.put(member.address().toString(), text.lines().toList());
-                        });
-        return SettingsReportFormat.compare(
-                lines, answers.missing().stream().map(it -> it.address().toString()).toList());
+        SortedMap<String, NodeReport> reports = new TreeMap<>();
+        List<String> missing = new ArrayList<>();
+        answers.missing().forEach(it -> missing.add(it.address().toString()));
+        for (Map.Entry<NodeId, byte[]> answer : answers.answers().entrySet()) {
+            String member = answer.getKey().address().toString();
+            new Query.Report()
+                    .decodeAnswer(answer.getValue())
+                    .ifPresentOrElse(it -> reports.put(member, it), () -> missing.add(member));
+        }
+        return SettingsComparison.of(reports, missing);
     }
 }

@@ -1,6 +1,8 @@
 package io.gossipdiscovery.internal.report;
 
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
+import io.gossipdiscovery.internal.swim.runtime.ProbeResult.ReplyPath;
+import io.gossipdiscovery.internal.swim.runtime.ProbeResult.TcpAnswer;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -129,29 +131,6 @@ public record Explanation(
             List<String> helpers,
             List<String> missingHelpers,
             @Nullable TcpAnswer tcp) {}
-
-    /** The route by which a probe reply arrived. */
-    public enum ReplyPath {
-        /** The member replied directly, by UDP. */
-        UDP,
-        /** The member replied directly, by TCP. */
-        TCP,
-        /**
-         * The member replied indirectly: another node pinged it on behalf of this node and
-         * forwarded the reply.
-         */
-        HELPER
-    }
-
-    /** Result of a TCP connection attempt to a member. */
-    public enum TcpAnswer {
-        /** The member's machine refused the connection: no process listens at the port. */
-        REFUSED,
-        /** The connection was opened. The operating system does this for a paused process too. */
-        ACCEPTED,
-        /** The connection was neither opened nor refused before the probe ended. */
-        NO_ANSWER
-    }
 
     /**
      * A report that a member is suspect or dead.

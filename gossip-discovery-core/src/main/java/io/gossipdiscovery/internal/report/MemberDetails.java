@@ -3,32 +3,35 @@ package io.gossipdiscovery.internal.report;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 
-import org.jspecify.annotations.Nullable;
-
-import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /**
- * A node's diagnostic report about one member. Immutable.
+ * What one node remembers about a member. Immutable.
  *
- * @param udp timing of the latest UDP packets exchanged with the member
- * @param tcp timing of the latest TCP packets exchanged with the member, if any
- * @param history what happened to the member, one line per event. Empty if the client asked about
- *     all members at once. A node's report on itself adds lines with its settings and counters
+ * @param history what happened at the member's address, oldest first
  */
-public record MemberDetails(
-        NodeId member, MemberStatus status, Traffic udp, Traffic tcp, List<String> history) {
-
-    /** Creates the details with a copy of the history. */
+public record MemberDetails(NodeId member, MemberStatus status, List<Step> history) {
     public MemberDetails {
         history = List.copyOf(history);
     }
 
     /**
-     * Timing of the latest packets between the reporting node and one member.
+     * One event in a member's history.
      *
-     * @param sinceUnanswered time since the node sent a ping that was not answered, or null
-     * @param sinceReceived time since a packet of the member last arrived, or null
+     * @param at the time on the clock of the reporting node
+     * @param isRestart whether a new process took over the address
+     * @param text a description for people
      */
-    public record Traffic(@Nullable Duration sinceUnanswered, @Nullable Duration sinceReceived) {}
+    public record Step(Instant at, boolean isRestart, String text) {
+        @Override
+        public String toString() {
+            return at + " " + text;
+        }
+    }
+
+    /** Returns the history as text, with one line for each event. */
+    public List<String> lines() {
+        return history.stream().map(Step::toString).toList();
+    }
 }

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** Handles a packet in three steps: read it, merge its rumors, answer its message. */
 final class PacketHandler {
@@ -183,18 +185,21 @@ final class PacketHandler {
      * packets, or an empty list if the request is invalid. If this node does not know the request's
      * type or protocol version, it replies with the protocol versions that it supports.
      */
-    List<ByteBuffer> answerReader(Address from, ByteBuffer bytes, NodeHistorySource historySource) {
+    List<ByteBuffer> answerReader(
+            Address from, ByteBuffer bytes, Function<byte[], Optional<byte[]>> queries) {
         try {
             Packet packet = reader.read(TransportKind.TCP, from, bytes);
             ReadOnlyResponseWriter answer =
                     new ReadOnlyResponseWriter(context, members, packet.header());
-            if (packet.message() instanceof Message.DetailsRequest request) {
-                return answer.details(request.member(), historySource.history());
+            Optional<byte[]> reply =
+                    packet.message() instanceof Message.Query query
+                            ? queries.apply(query.content())
+                            : Optional.empty();
+            if (reply.isPresent()) {
+                return answer.reply(reply.get());
             }
-            if (packet.message() instanceof Message.EndedRequest) {
-                return answer.ended(historySource.ended().get());
-            }
-            if (packet.message() instanceof Message.Unknown) {
+            if (packet.message() instanceof Message.Unknown
+                    || packet.message() instanceof Message.Query) {
                 boolean isConflict =
                         context.wireVersions().highestCommon(packet.header().spoken())
                                 == WireVersions.NONE;

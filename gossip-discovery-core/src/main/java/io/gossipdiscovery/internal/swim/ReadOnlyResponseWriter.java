@@ -1,29 +1,19 @@
 package io.gossipdiscovery.internal.swim;
 
-import io.gossipdiscovery.internal.report.EndedInstance;
-import io.gossipdiscovery.internal.report.MemberDetails;
-import io.gossipdiscovery.internal.report.MemberDetails.Traffic;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.PeerObservations;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
 import io.gossipdiscovery.internal.swim.message.RumorCodec;
-import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
-import io.gossipdiscovery.internal.swim.runtime.Timers;
-import io.gossipdiscovery.model.Address;
-
-import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.function.Function;
 
 /** Writes what this node knows into packets, for one request of a read-only client. */
 final class ReadOnlyResponseWriter {
@@ -62,56 +52,23 @@ final class ReadOnlyResponseWriter {
         return next;
     }
 
-    /**
-     * Returns the packets that tell a read-only client about members: their status and their latest
-     * UDP and TCP traffic with this node.
-     *
-     * @param about the address of a single member to describe, including its history. If null, the
-     *     answer describes this node's peers without their histories
-     * @param history looks up what happened to the member at an address
-     */
-    List<ByteBuffer> details(@Nullable Address about, Function<Address, List<String>> history) {
-        List<MemberDetails> details =
-                members.all().stream()
-                        .filter(
-                                m ->
-                                        about == null
-                                                ? m != members.self()
-                                                : m.address().equals(about))
-                        .limit(Message.Details.MAX_MEMBERS)
-                        .map(m -> details(m, about == null ? List.of() : history.apply(about)))
-                        .toList();
-        return List.of(begin(new Message.Details(details)).finish());
-    }
-
-    /**
-     * Returns the packet that tells a read-only client which instances have recently stopped or
-     * been deregistered.
-     */
-    List<ByteBuffer> ended(List<EndedInstance> instances) {
-        return List.of(begin(new Message.Ended(instances)).finish());
+    /** Returns the packets that carry the reply to a query. */
+    List<ByteBuffer> reply(byte[] content) {
+        int start = 0;
+        do {
+            int end = Math.min(content.length, start + Message.QueryReply.MAX_BYTES);
+            byte[] part = Arrays.copyOfRange(content, start, end);
+            packets.add(
+                    begin(new Message.QueryReply(packets.size(), end == content.length, part))
+                            .finish());
+            start = end;
+        } while (start < content.length);
+        return packets;
     }
 
     /** Returns the packet that tells a client which wire versions this node speaks. */
     List<ByteBuffer> versionNotice() {
         return List.of(begin(WireVersions.NONE, new Message.Unknown()).finish());
-    }
-
-    private MemberDetails details(TrackedMember member, List<String> history) {
-        return new MemberDetails(
-                member.id(),
-                member.status(),
-                traffic(member.contact().traffic(TransportKind.UDP)),
-                traffic(member.contact().traffic(TransportKind.TCP)),
-                history);
-    }
-
-    private Traffic traffic(PeerObservations.Traffic traffic) {
-        return new Traffic(age(traffic.unansweredNanos), age(traffic.receivedNanos));
-    }
-
-    private @Nullable Duration age(long nanos) {
-        return nanos == Timers.NEVER ? null : Duration.ofNanos(context.now() - nanos);
     }
 
     /**

@@ -11,11 +11,15 @@ import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.Membership;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.MetadataRecord;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.Listeners;
+import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
+import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
+import io.gossipdiscovery.internal.swim.runtime.RecordHints;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
@@ -23,24 +27,23 @@ import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.internal.swim.sync.Joiner;
 import io.gossipdiscovery.internal.swim.sync.Sync;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.HeldInstance;
-import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.model.ProblemKind;
-import io.gossipdiscovery.model.SiteLink;
 
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
  * The gossip protocol of one node, as a pure state machine. Packets and the current time go in;
  * packets, calls of listeners and the next deadline come out. It has no clock, thread or socket of
  * its own, so the same inputs always give the same outputs.
+ *
+ * <p>The protocol spreads members and their keyed records of bytes. It does not know what the
+ * records mean, and passes on every kind of them.
  *
  * <p>Not thread-safe. The parameter {@code nowNanos} is the current time of a monotonic clock. Pass
  * all queued packets to {@link #receive} before {@link #advance}: otherwise a node that was busy
@@ -75,10 +78,13 @@ public final class Swim {
             NodeId self,
             NodeConfig config,
             WireVersions wireVersions,
+            RecordHints hints,
             RandomGenerator random,
             Outbox outbox,
             Listeners listeners) {
-        context = new SwimContext(config, wireVersions, new Timers(), random, outbox, listeners);
+        context =
+                new SwimContext(
+                        config, wireVersions, hints, new Timers(), random, outbox, listeners);
         membership = new Membership(context, self);
         sender = new PacketSender(context, membership.members());
         gossiper = new Gossiper(context, membership.members(), sender);
@@ -95,10 +101,10 @@ public final class Swim {
                         context, membership, sender, failureDetector, sync, applicationMessages);
     }
 
-    /** Starts the node. Must be called once, before everything else. */
-    public void start(long nowNanos) {
+    /** Starts the node with its first records. Must be called once, before everything else. */
+    public void start(long nowNanos, List<MetadataRecord> records) {
         context.timers().start(nowNanos);
-        membership.localMember().start();
+        membership.localMember().start(records);
 
         failureDetector.start();
         joiner.start();
@@ -162,12 +168,17 @@ public final class Swim {
     /**
      * Answers a read-only client, which is not a member. Changes nothing.
      *
+     * @param queries turns the content of a {@link Message.Query} into that of the reply, or into
+     *     nothing if it does not know the query. It may call the methods that only read
      * @return the packets of the answer; none if the request is invalid
      */
     public List<ByteBuffer> answerReader(
-            long nowNanos, Address from, ByteBuffer request, NodeHistorySource historySource) {
+            long nowNanos,
+            Address from,
+            ByteBuffer request,
+            Function<byte[], Optional<byte[]>> queries) {
         setTime(nowNanos);
-        return packetHandler.answerReader(from, request, historySource);
+        return packetHandler.answerReader(from, request, queries);
     }
 
     /** Runs all timers that are due. */
@@ -193,10 +204,10 @@ public final class Swim {
             sync.memberChanged(change);
             joiner.memberChanged(change); // schedule attempts to find lost peers again
             applicationMessages.memberChanged(change); // update the recipients of events
-            Member before = change.before();
-            Member after = change.after();
+            MemberSnapshot before = change.before();
+            MemberSnapshot after = change.after();
             if (!Objects.equals(before, after)) {
-                context.listeners().notify(l -> l.memberChanged(before, after));
+                context.listeners().notify(l -> l.snapshotChanged(before, after));
             }
         }
     }
@@ -220,41 +231,15 @@ public final class Swim {
     }
 
     /**
-     * Replaces the instances that this node runs itself. Also removes its links to other sites and
-     * the instances that it announces for other processes.
+     * Replaces all records that this node announces.
      *
-     * @throws IllegalArgumentException if the new instances are too many or too large, in which
-     *     case nothing changes
+     * @param records sorted by their keys
+     * @throws IllegalArgumentException if the records are too many or too large, in which case
+     *     nothing changes
      */
-    public void setInstances(long nowNanos, List<Instance> instances) {
-        setInstances(nowNanos, instances, List.of(), List.of());
-    }
-
-    /**
-     * Replaces the instances that this node serves, those that it announces on behalf of other
-     * processes, and its links to other sites.
-     *
-     * @param held the instances of other processes, sorted by {@link HeldInstance#ORDER}. The
-     *     caller must enforce their size limits
-     */
-    public void setInstances(
-            long nowNanos,
-            List<Instance> instances,
-            List<HeldInstance> held,
-            List<SiteLink> links) {
+    public void setRecords(long nowNanos, List<MetadataRecord> records) {
         setTime(nowNanos);
-        membership.localMember().setInstances(instances, held, links);
-        applyMemberChanges();
-    }
-
-    /**
-     * Publishes a problem in this node's metadata, replacing any earlier problem of the same kind.
-     *
-     * @param detail a description of the problem, or empty to remove it
-     */
-    public void setProblem(long nowNanos, ProblemKind kind, Optional<String> detail) {
-        setTime(nowNanos);
-        membership.localMember().setProblem(kind, detail);
+        membership.localMember().setRecords(records);
         applyMemberChanges();
     }
 
@@ -337,9 +322,12 @@ public final class Swim {
         return membership.members().self().id();
     }
 
-    /** All members that this node knows, itself first. Dead ones are remembered for a while. */
-    public List<Member> members() {
-        return membership.members().snapshots();
+    /** Returns the latest traffic with each of the other members. */
+    public List<MemberTraffic> traffic() {
+        return membership.members().all().stream()
+                .skip(1)
+                .map(it -> it.traffic(context.now()))
+                .toList();
     }
 
     /** Whether this node has just started, and expects to learn of further members. */

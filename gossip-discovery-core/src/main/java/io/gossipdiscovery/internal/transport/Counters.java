@@ -2,10 +2,10 @@ package io.gossipdiscovery.internal.transport;
 
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 
@@ -110,7 +110,7 @@ public final class Counters implements SwimListener {
     }
 
     @Override
-    public void memberChanged(@Nullable Member before, @Nullable Member after) {
+    public void snapshotChanged(@Nullable MemberSnapshot before, @Nullable MemberSnapshot after) {
         if (before == null || after == null || !before.id().equals(after.id())) {
             return;
         }

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.transport;
 
-import io.gossipdiscovery.internal.swim.NodeHistorySource;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.message.DropReason;
+import io.gossipdiscovery.internal.swim.message.MetadataRecord;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.Listeners;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
@@ -36,11 +37,8 @@ public final class ProtocolDriver implements TransportListener {
         /** A TCP connection that this node opened was accepted or refused. */
         void connectionAttemptEnded(Address to, boolean isAccepted);
 
-        /**
-         * Returns the node's diagnostic history, which is used to answer the queries of read-only
-         * clients.
-         */
-        NodeHistorySource historySource();
+        /** Returns the reply to a read-only client's query, or empty if the query is unknown. */
+        Optional<byte[]> queryReceived(Swim swim, byte[] query);
     }
 
     /**
@@ -98,11 +96,11 @@ public final class ProtocolDriver implements TransportListener {
         this.owner = owner;
     }
 
-    /** Starts the protocol and begins to receive packets. Thread-safe. */
-    public void start() {
+    /** Starts the protocol with its first records, and begins to receive packets. Thread-safe. */
+    public void start(List<MetadataRecord> records) {
         command(
                 now -> {
-                    swim.start(now);
+                    swim.start(now, records);
                     isStarted = true;
                     transport.open(this);
                 });
@@ -161,7 +159,11 @@ public final class ProtocolDriver implements TransportListener {
     @Override
     public List<ByteBuffer> queryReceived(Address from, ByteBuffer request) {
         List<ByteBuffer> answer = new ArrayList<>();
-        handle(now -> answer.addAll(swim.answerReader(now, from, request, owner.historySource())));
+        handle(
+                now ->
+                        answer.addAll(
+                                swim.answerReader(
+                                        now, from, request, it -> owner.queryReceived(swim, it))));
         return answer;
     }
 

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.attacks;
 
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.model.Member;
 
 import java.util.List;
@@ -8,7 +8,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Records what nodes learn about the members, even if it lasts for a moment only. */
-final class MemberChanges implements SwimListener {
+final class MemberChanges implements MemberListener {
     /** One node changed its mind about a member. Null stands for an unknown member. */
     record Change(Member before, Member after) {
         /** Whether the member came, went, restarted or became suspect. */

@@ -1,6 +1,9 @@
 package io.gossipdiscovery.internal.attacks;
 
 import io.gossipdiscovery.internal.attacks.TappedNetwork.Sent;
+import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
+import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
@@ -8,7 +11,6 @@ import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
@@ -118,10 +120,11 @@ final class MemoryCluster {
     /** All that a packet may change. */
     record State(NodeId self, long viewHash, long events) {}
 
-    final class Node implements Outbox, SwimListener {
+    final class Node implements Outbox, MemberListener {
         final Address address;
         boolean isRunning;
         private Swim swim;
+        private MemberDecoder decoder;
         private PacketCipher cipher;
         private long events;
 
@@ -140,16 +143,18 @@ final class MemoryCluster {
                             () -> Instant.EPOCH.plusNanos(now),
                             () -> now);
             NodeId self = new NodeId(address, starts);
+            decoder = new MemberDecoder(address, event -> event.accept(this));
             swim =
                     new Swim(
                             self,
                             config,
                             WireVersions.CURRENT,
+                            RecordCodec.HINTS,
                             new Random(random.nextLong()),
                             this,
-                            event -> event.accept(this));
+                            decoder);
             isRunning = true;
-            swim.start(now);
+            swim.start(now, List.of());
             swim.setSeeds(now, nodes.stream().map(node -> node.address).toList());
         }
 
@@ -158,7 +163,7 @@ final class MemoryCluster {
         }
 
         Set<NodeId> live() {
-            return swim.members().stream()
+            return decoder.members().stream()
                     .filter(member -> member.status().isLive())
                     .map(Member::id)
                     .collect(Collectors.toSet());

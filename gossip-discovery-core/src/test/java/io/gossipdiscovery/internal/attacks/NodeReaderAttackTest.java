@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.report.Query;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
 
@@ -65,9 +66,9 @@ class NodeReaderAttackTest {
             List<ThrowingCallable> questions =
                     List.of(
                             () -> reader().members(asked),
-                            () -> reader().details(asked),
-                            () -> reader().details(asked, asked),
-                            () -> reader().endedInstances(asked));
+                            () -> reader().query(asked, new Query.Traffic()),
+                            () -> reader().query(asked, new Query.Details(asked)),
+                            () -> reader().query(asked, new Query.Ended()));
             for (ThrowingCallable question : questions) {
                 assertThatThrownBy(question)
                         .isInstanceOf(NodeClient.WrongNodeException.class)

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.attacks.TappedNetwork.Sent;
+import io.gossipdiscovery.internal.catalog.records.TestRecords;
 import io.gossipdiscovery.internal.node.Nodes;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Message;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.RumorCodec;
@@ -111,7 +111,7 @@ final class Outsider {
         for (int i = 0; i < 50; i++) {
             instances.add(Nodes.instance("large" + i, "x".repeat(100)));
         }
-        byte[] large = MetadataCodec.encode(new NodeMetadata(1, new TreeMap<>(), instances));
+        byte[] large = TestRecords.encode(new NodeMetadata(1, new TreeMap<>(), instances));
         sendToCallers(new Rumor.Metadata(invented(0), 1, large));
     }
 
@@ -137,7 +137,7 @@ final class Outsider {
     private static Rumor orders(NodeId owner, long version) {
         Instance ours = Instance.of("orders", "stolen", SELF.address().host(), 8080);
         NodeMetadata metadata = new NodeMetadata(version, new TreeMap<>(), List.of(ours));
-        return new Rumor.Metadata(owner, version, MetadataCodec.encode(metadata));
+        return new Rumor.Metadata(owner, version, TestRecords.encode(metadata));
     }
 
     private void sendToCallers(Rumor... rumors) {

@@ -7,15 +7,16 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.gossipdiscovery.internal.attacks.TappedNetwork.Sent;
+import io.gossipdiscovery.internal.catalog.records.TestRecords;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.HistoryEntry;
+import io.gossipdiscovery.internal.report.Query;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.Message;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.PacketReader;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
 import io.gossipdiscovery.internal.swim.message.Rumor;
@@ -80,8 +81,8 @@ class ReadOnlyKeyTest {
     void itReads() throws IOException {
         NodeClient reader = reader(EncryptionKey.readOnlyText(EncryptionKey.generate()), READ_ONLY);
         assertThat(reader.members(address)).hasSize(2);
-        assertThat(reader.endedInstances(address)).isEmpty();
-        assertThat(reader.details(address, address).orElseThrow().history())
+        assertThat(reader.query(address, new Query.Ended())).isEmpty();
+        assertThat(reader.query(address, new Query.Report()).lines())
                 .isNotEmpty()
                 .noneMatch(line -> line.contains(KEY));
     }
@@ -200,7 +201,7 @@ class ReadOnlyKeyTest {
     private ByteBuffer attack(Message message) {
         NodeId victim = cluster.node(2).self();
         List<Instance> orders = List.of(Instance.of("orders", "stolen", "127.0.0.66", 8080));
-        byte[] metadata = MetadataCodec.encode(new NodeMetadata(1, new TreeMap<>(), orders));
+        byte[] metadata = TestRecords.encode(new NodeMetadata(1, new TreeMap<>(), orders));
         PacketWriter writer = new PacketWriter(TappedCluster.NAME, 1400);
         writer.begin(ATTACKER, node.self().generation(), message);
         for (Rumor rumor :

@@ -11,9 +11,10 @@ import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.records.RecordCodec;
+import io.gossipdiscovery.internal.catalog.records.TestRecords;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.swim.TestNode;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -37,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 class HeldCatalogTest {
     private static final NodeId A = TestNode.nodeId(1, 1);
@@ -45,7 +47,7 @@ class HeldCatalogTest {
     private static final Instance DOWN = DB.withStatus(InstanceStatus.DOWN);
 
     private final Map<Object, Member> members = new LinkedHashMap<>();
-    private final HeldInstanceClaims claims = new HeldInstanceClaims(MetadataCodec::size);
+    private final HeldInstanceClaims claims = new HeldInstanceClaims(RecordCodec::size);
     private final CatalogKeeper keeper = new CatalogKeeper();
     private CatalogSnapshot catalog = CatalogSnapshot.empty();
 
@@ -259,14 +261,20 @@ class HeldCatalogTest {
                                 A))
                 .as("a change still fits")
                 .isTrue();
-        List<Instance> own = Collections.nCopies(63, large);
+        List<Instance> own =
+                IntStream.range(0, 63)
+                        .mapToObj(
+                                i ->
+                                        Instance.of("own", "" + i, "host", 80)
+                                                .withMetadata(large.metadata()))
+                        .toList();
 
         byte[] content =
-                MetadataCodec.encode(
+                TestRecords.encode(
                         new NodeMetadata(1, new TreeMap<>(), own, claims.announced(), List.of()));
 
         assertThat(content.length).isGreaterThan(Limits.NODE_METADATA_BYTES - 3000);
-        assertThat(MetadataCodec.decode(1, content, reason -> {}).held())
+        assertThat(TestRecords.decode(1, content, reason -> {}).held())
                 .isEqualTo(claims.announced());
     }
 

@@ -9,9 +9,9 @@ import static io.gossipdiscovery.internal.node.Nodes.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.report.Explanation;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -214,7 +214,7 @@ class ClusterTest {
     }
 
     /** Pauses the event loop of a node at its next probe, and records which members it suspects. */
-    private static final class Stall implements SwimListener {
+    private static final class Stall implements MemberListener {
         final CountDownLatch over = new CountDownLatch(1);
         final List<Member> accused = new CopyOnWriteArrayList<>();
         volatile boolean asked;

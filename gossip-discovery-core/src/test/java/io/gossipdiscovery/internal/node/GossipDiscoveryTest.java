@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.Await;
@@ -154,7 +155,7 @@ class GossipDiscoveryTest {
     void aListenerThatThrowsDoesNotDisturbTheNode() {
         AtomicInteger thrown = new AtomicInteger();
         SwimListener bad =
-                new SwimListener() {
+                new MemberListener() {
                     @Override
                     public void memberChanged(Member before, Member after) {
                         thrown.incrementAndGet();
@@ -292,7 +293,7 @@ class GossipDiscoveryTest {
     }
 
     /** Blocks the event loop at the first change of the node's own metadata. */
-    private static final class Gate implements SwimListener {
+    private static final class Gate implements MemberListener {
         final CountDownLatch open = new CountDownLatch(1);
         volatile boolean isReached;
 

@@ -11,6 +11,8 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.MemberDetails;
+import io.gossipdiscovery.internal.report.NodeReport;
+import io.gossipdiscovery.internal.report.Query;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.Frame;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
@@ -58,18 +60,19 @@ class NodeClientTest {
         killed.close();
         Nodes.awaitStatus(one, address, MemberStatus.DEAD);
 
-        MemberDetails report = reader.details(one.self().address(), address).orElseThrow();
+        MemberDetails report =
+                reader.query(one.self().address(), new Query.Details(address)).orElseThrow();
         assertThat(report.status()).isEqualTo(MemberStatus.DEAD);
         assertThat(report.history()).last().asString().contains("declared dead by this node");
-        assertThat(reader.details(one.self().address())).hasSize(1);
+        assertThat(reader.query(one.self().address(), new Query.Traffic())).hasSize(1);
     }
 
     @Test
     void aNodeDescribesItselfWithoutItsKey() throws IOException {
         Address node = encrypted().self().address();
-        assertThat(reader.details(node, node).orElseThrow().history())
-                .anyMatch(line -> line.equals("probe.interval=0.5s"))
-                .noneMatch(line -> line.contains(KEY));
+        NodeReport report = reader.query(node, new Query.Report());
+        assertThat(report.settings()).containsEntry("probe.interval", "0.5s");
+        assertThat(report.lines()).noneMatch(line -> line.contains(KEY));
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.gossipdiscovery.internal.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.node.NodeReports;
+import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.report.EndedInstance.Cause;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -91,7 +91,7 @@ class MonitoredInstanceTest {
         List<Map<String, Object>> groups =
                 PrometheusTargets.of(
                         MonitoredInstance.list(
-                                members, NodeReports.catalogOf(members), ended, NOW));
+                                members, CatalogKeeper.catalogOf(members), ended, NOW));
 
         assertThat(groups)
                 .map(it -> it.get("targets"))
@@ -125,7 +125,8 @@ class MonitoredInstanceTest {
     }
 
     private List<String> listed() {
-        return MonitoredInstance.list(members, NodeReports.catalogOf(members), ended, NOW).stream()
+        return MonitoredInstance.list(members, CatalogKeeper.catalogOf(members), ended, NOW)
+                .stream()
                 .map(it -> it.instance().id() + " " + it.status())
                 .toList();
     }

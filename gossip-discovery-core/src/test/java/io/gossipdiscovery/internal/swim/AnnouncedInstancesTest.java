@@ -188,7 +188,7 @@ class AnnouncedInstancesTest {
     }
 
     private static List<Instance> instances(TestCluster cluster, NodeId observer, NodeId owner) {
-        return cluster.node(observer).members().stream()
+        return cluster.members(observer).stream()
                 .filter(member -> member.id().equals(owner))
                 .map(Member::instances)
                 .findFirst()
@@ -199,14 +199,19 @@ class AnnouncedInstancesTest {
     private static Rumor metadata(List<String> labels, byte[]... instances) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.writeBytes(new byte[] {1, 1}); // the wire versions
-        out.write(labels.size() / 2);
-        writeTexts(out, labels.toArray(String[]::new));
-        out.write(instances.length);
-        for (byte[] instance : instances) {
-            out.write(instance.length);
-            out.writeBytes(instance);
+        ByteArrayOutputStream entries = new ByteArrayOutputStream();
+        writeTexts(entries, labels.toArray(String[]::new));
+        writeRecord(out, 0, entries.toByteArray());
+        for (int i = 0; i < instances.length; i++) {
+            writeRecord(out, 32 * i + 1, instances[i]);
         }
         return new Rumor.Metadata(OTHER, 1, out.toByteArray());
+    }
+
+    private static void writeRecord(ByteArrayOutputStream out, int key, byte[] value) {
+        out.write(key);
+        out.write(value.length);
+        out.writeBytes(value);
     }
 
     private static byte[] instance(String service, String id, String host, String... metadata) {

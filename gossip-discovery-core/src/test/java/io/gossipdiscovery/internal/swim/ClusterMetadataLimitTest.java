@@ -4,10 +4,10 @@ import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.catalog.records.TestRecords;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Message;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -39,7 +39,7 @@ class ClusterMetadataLimitTest {
     void metadataBeyondTheLimitIsRefusedButItsOwnerIsAMember() {
         receiveLargeMetadata();
         assertThat(node.rejections).isNotEmpty().containsOnly(DropReason.METADATA_LIMIT);
-        assertThat(node.swim.members())
+        assertThat(node.members())
                 .hasSize(2 + TOO_MANY)
                 .allMatch(member -> member.status() == MemberStatus.ALIVE);
         assertThat(largeMembers()).hasSize(TOO_MANY - node.rejections.size());
@@ -97,7 +97,7 @@ class ClusterMetadataLimitTest {
     }
 
     private List<Member> largeMembers() {
-        return node.swim.members().stream()
+        return node.members().stream()
                 .filter(member -> member.id().address().compareTo(large(1).address()) >= 0)
                 .filter(Member::isVisible)
                 .toList();
@@ -119,6 +119,6 @@ class ClusterMetadataLimitTest {
                 IntStream.range(0, Limits.INSTANCES)
                         .mapToObj(i -> Instance.of("s", "" + i, "h", 1).withMetadata(entries))
                         .toList();
-        return MetadataCodec.encode(new NodeMetadata(1, new TreeMap<>(), instances));
+        return TestRecords.encode(new NodeMetadata(1, new TreeMap<>(), instances));
     }
 }

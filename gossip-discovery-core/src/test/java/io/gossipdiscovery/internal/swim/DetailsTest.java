@@ -6,23 +6,23 @@ import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.report.MemberDetails;
-import io.gossipdiscovery.internal.report.MemberDetails.Traffic;
 import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.PacketReader;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
-import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
 import io.gossipdiscovery.model.NodeId;
 
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-import java.nio.ByteBuffer;
+import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Function;
 
 /** What a node tells read-only clients about its contact with others. */
 class DetailsTest {
@@ -33,14 +33,14 @@ class DetailsTest {
     @Test
     void anUnansweredPingIsReportedUntilTheAnswerArrives() {
         TestNode node = TestNode.withMembers(A);
-        assertThat(report(node).udp()).isEqualTo(new Traffic(null, Duration.ZERO));
+        assertThat(report(node).udp()).isEqualTo(new MemberTraffic.Ages(null, Duration.ZERO));
 
         node.run(1_000);
         Message.Ping ping = node.takeSent(Message.Ping.class).get(0);
         assertThat(report(node).udp().sinceUnanswered()).isLessThan(Duration.ofSeconds(1));
 
         node.receive(A, new Message.Ack(ping.sequence(), 0, 0));
-        assertThat(report(node).udp()).isEqualTo(new Traffic(null, Duration.ZERO));
+        assertThat(report(node).udp()).isEqualTo(new MemberTraffic.Ages(null, Duration.ZERO));
     }
 
     @Test
@@ -51,39 +51,46 @@ class DetailsTest {
         node.receive(A, new Message.Ack(ping.sequence(), 0, 0));
         assertThat(report(node).tcp().sinceUnanswered()).isNotNull();
         node.receiveByTcp(A, new Message.Ack(ping.sequence(), 0, 0));
-        assertThat(report(node).tcp()).isEqualTo(new Traffic(null, Duration.ZERO));
+        assertThat(report(node).tcp()).isEqualTo(new MemberTraffic.Ages(null, Duration.ZERO));
     }
 
     @Test
-    void theLargestReportFitsIntoAPacket() {
-        NodeId[] members =
-                IntStream.range(0, Message.Details.MAX_MEMBERS + 10)
-                        .mapToObj(i -> new NodeId(new Address(1L << 60, i + 1, 7946), 1))
-                        .toArray(NodeId[]::new);
-        TestNode node = TestNode.withMembers(members);
-        assertThat(ask(node, null, List.of())).hasSize(Message.Details.MAX_MEMBERS);
+    void aLargeReplyIsSentInNumberedParts() {
+        byte[] reply = new byte[2 * Message.QueryReply.MAX_BYTES + 1];
+        new Random(1).nextBytes(reply);
+
+        List<Message> parts = ask(query -> Optional.of(reply));
+
+        ByteArrayOutputStream joined = new ByteArrayOutputStream();
+        for (int i = 0; i < 3; i++) {
+            Message.QueryReply part = (Message.QueryReply) parts.get(i);
+            assertThat(part.part()).isEqualTo(i);
+            assertThat(part.isLast()).isEqualTo(i == 2);
+            joined.writeBytes(part.content());
+        }
+        assertThat(parts).hasSize(3);
+        assertThat(joined.toByteArray()).isEqualTo(reply);
     }
 
-    private static MemberDetails report(TestNode node) {
-        return ask(node, A.address(), List.of()).get(0);
+    @Test
+    void anUnknownQueryIsAnsweredWithAVersionNotice() {
+        assertThat(ask(query -> Optional.empty())).containsExactly(new Message.Unknown());
     }
 
-    private static List<MemberDetails> ask(
-            TestNode node, @Nullable Address member, List<String> history) {
+    private static MemberTraffic report(TestNode node) {
+        return node.swim.traffic().get(0);
+    }
+
+    private static List<Message> ask(Function<byte[], Optional<byte[]>> responder) {
+        TestNode node = TestNode.withMembers(A);
         PacketWriter writer = new PacketWriter(CLUSTER, 1400);
-        writer.begin(CLIENT, WireFormat.ANY_GENERATION, new Message.DetailsRequest(member));
-        List<ByteBuffer> answer =
-                node.swim.answerReader(
-                        node.now,
-                        CLIENT.address(),
-                        writer.finish(),
-                        new NodeHistorySource(address -> history, List::of));
-        assertThat(answer).hasSize(1);
-        assertThat(answer.get(0).remaining()).isLessThanOrEqualTo(WireFormat.MAX_TCP_BYTES);
-        Message report =
-                new PacketReader(CLUSTER)
-                        .read(TransportKind.TCP, SELF.address(), answer.get(0))
-                        .message();
-        return ((Message.Details) report).members();
+        writer.begin(CLIENT, WireFormat.ANY_GENERATION, new Message.Query(new byte[] {1}));
+        return node
+                .swim
+                .answerReader(node.now, CLIENT.address(), writer.finish(), responder)
+                .stream()
+                .map(it -> new PacketReader(CLUSTER).read(TransportKind.TCP, SELF.address(), it))
+                .map(Packet::message)
+                .toList();
     }
 }

@@ -4,8 +4,8 @@ import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.catalog.records.TestRecords;
 import io.gossipdiscovery.internal.swim.message.Message;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
@@ -100,7 +100,7 @@ class ForgedMetadataTest {
     /** Sends an announcement, because its receivers do not pass it on. */
     private void forge(List<NodeId> receivers, long version, Instance instance) {
         byte[] content =
-                MetadataCodec.encode(new NodeMetadata(version, new TreeMap<>(), List.of(instance)));
+                TestRecords.encode(new NodeMetadata(version, new TreeMap<>(), List.of(instance)));
         for (NodeId receiver : receivers) {
             cluster.send(
                     LIAR,
@@ -119,7 +119,7 @@ class ForgedMetadataTest {
     }
 
     private NodeMetadata metadata(NodeId observer) {
-        return cluster.node(observer).members().stream()
+        return cluster.members(observer).stream()
                 .filter(member -> member.id().equals(OWNER))
                 .findFirst()
                 .orElseThrow()

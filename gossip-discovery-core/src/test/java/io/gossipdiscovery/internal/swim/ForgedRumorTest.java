@@ -32,7 +32,7 @@ class ForgedRumorTest {
     void forgedMetadataInOurNameIsReplacedWithAHigherVersion() {
         TestNode node = TestNode.withMembers(A);
         node.receive(A, metadata(SELF, 9, "forged"));
-        NodeMetadata own = node.swim.members().get(0).metadata().orElseThrow();
+        NodeMetadata own = node.members().get(0).metadata().orElseThrow();
         assertThat(own.version()).isEqualTo(10);
         assertThat(own.instances()).isEmpty();
     }
@@ -43,7 +43,7 @@ class ForgedRumorTest {
         node.run(1_000);
         node.receive(A, metadata(SELF, 1L << 62, "forged"));
         assertThat(node.swim.self().generation()).isGreaterThan(SELF.generation());
-        assertThat(node.swim.members().get(0).metadata().orElseThrow().version()).isEqualTo(1);
+        assertThat(node.members().get(0).metadata().orElseThrow().version()).isEqualTo(1);
     }
 
     @Test
@@ -51,8 +51,8 @@ class ForgedRumorTest {
         TestNode node = TestNode.withMembers(A);
         node.run(1_000);
         node.receive(A, metadata(SELF, WireFormat.MAX_COUNTER - 1, "forged"));
-        node.swim.setInstances(node.now, List.of(Instance.of("orders", "1", "h", 1)));
-        NodeMetadata own = node.swim.members().get(0).metadata().orElseThrow();
+        node.setInstances(List.of(Instance.of("orders", "1", "h", 1)));
+        NodeMetadata own = node.members().get(0).metadata().orElseThrow();
         assertThat(own.instances()).hasSize(1);
         assertThat(own.version()).isLessThanOrEqualTo(WireFormat.MAX_COUNTER);
     }
@@ -82,7 +82,7 @@ class ForgedRumorTest {
         node.receive(B, metadata(A, (1L << 62) + 1, "forged"));
         assertThat(node.rejections).hasSize(4).containsOnly(DropReason.COUNTER_TOO_HIGH);
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.ALIVE);
-        assertThat(node.swim.members().get(0).incarnation()).isEqualTo(1);
+        assertThat(node.members().get(0).incarnation()).isEqualTo(1);
         assertThat(node.member(nodeId(9, 1))).isNull();
     }
 
@@ -92,7 +92,7 @@ class ForgedRumorTest {
         node.run(1_000);
         node.receive(A, new Rumor.Suspect(SELF, 1L << 62, A, NO_REPLY));
         assertThat(node.swim.self().generation()).isGreaterThan(SELF.generation());
-        assertThat(node.swim.members().get(0).incarnation()).isEqualTo(1);
+        assertThat(node.members().get(0).incarnation()).isEqualTo(1);
     }
 
     @Test
@@ -120,7 +120,7 @@ class ForgedRumorTest {
         node.run(100);
         assertThat(node.sentRumors(Rumor.Dead.class)).isEmpty();
         assertThat(node.sentRumors(Rumor.Left.class)).isEmpty();
-        assertThat(node.swim.members()).hasSize(2);
+        assertThat(node.members()).hasSize(2);
     }
 
     @Test

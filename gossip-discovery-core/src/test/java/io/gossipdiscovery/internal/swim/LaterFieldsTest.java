@@ -4,8 +4,8 @@ import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.swim.message.InstanceCodec;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
+import io.gossipdiscovery.internal.catalog.records.InstanceCodec;
+import io.gossipdiscovery.internal.catalog.records.TestRecords;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
@@ -48,13 +48,11 @@ class LaterFieldsTest {
         Random random = new Random(seed);
         Rumor.Metadata first = metadata(1, fields(random), 0);
         Rumor.Metadata second = metadata(2, fields(random), 0);
-        MetadataCodec.Parts before = MetadataCodec.Parts.of(first.content());
-        MetadataCodec.Parts after = MetadataCodec.Parts.of(second.content());
 
         node.receive(OWNER, first);
         assertKnown(1);
 
-        node.receive(OWNER, after.delta(second, 1, true, after.changedSince(before)));
+        node.receive(OWNER, TestRecords.delta(first, second));
         assertKnown(2);
         TestNode reference = TestNode.withMembers(OWNER);
         reference.receive(OWNER, second);
@@ -97,23 +95,23 @@ class LaterFieldsTest {
     }
 
     private static Rumor.Metadata metadata(long version, byte[] later, int linkState) {
-        byte[] link = {2, 2, 'u', 's', 2, 'e', 'u', 0, (byte) linkState, 0, 0, 0, 100};
+        byte[] link = {2, 'e', 'u', 2, 'u', 's', 0, (byte) linkState, 0, 0, 0, 100};
         byte[] content =
                 join(
-                        new byte[] {
-                            1, 1, 0, 1
-                        }, // the wire versions, no labels, and one own instance
-                        instance(OWN, later),
-                        new byte[] {3}, // the number of records
-                        held(HELD, later),
-                        held(IMPORTED, later),
-                        group(link, later));
+                        new byte[] {1, 1}, // the wire versions
+                        join(new byte[] {1}, instance(OWN, later)),
+                        join(new byte[] {2}, held(HELD, later)),
+                        join(new byte[] {32 + 2}, held(IMPORTED, later)),
+                        join(new byte[] {3}, group(link, later)),
+                        // Two records of a later kind make the metadata large enough for deltas.
+                        join(new byte[] {9}, group(new byte[127])),
+                        join(new byte[] {32 + 9}, group(new byte[127])));
         return new Rumor.Metadata(OWNER, version, content);
     }
 
     private static byte[] held(Instance instance, byte[] later) {
         byte[] elsewhereWithClaim7 = {1, 7, 0};
-        return group(new byte[] {1}, instance(instance, later), elsewhereWithClaim7, later);
+        return group(instance(instance, later), elsewhereWithClaim7, later);
     }
 
     private static byte[] instance(Instance instance, byte[] later) {

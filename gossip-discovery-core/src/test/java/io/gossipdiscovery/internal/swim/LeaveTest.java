@@ -37,7 +37,7 @@ class LeaveTest {
         node.receive(A, new Rumor.Dead(SELF, 1, A, 0, NO_REPLY, null));
         node.run(5_000);
         assertThat(node.takeSent(Message.Ping.class)).as("no more probes").isEmpty();
-        assertThat(node.swim.members().get(0).status()).isEqualTo(MemberStatus.LEFT);
+        assertThat(node.members().get(0).status()).isEqualTo(MemberStatus.LEFT);
     }
 
     @Test

@@ -86,7 +86,7 @@ class LifeguardPaperTest {
             }
         }
         assertThat(all).anyMatch(s -> s.message() instanceof Message.PingRequest);
-        assertThat(node.swim.members()).anyMatch(m -> m.status() == MemberStatus.SUSPECT);
+        assertThat(node.members()).anyMatch(m -> m.status() == MemberStatus.SUSPECT);
         assertThat(node.swim.localHealth()).isZero();
     }
 

@@ -6,9 +6,9 @@ import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.catalog.records.TestRecords;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
@@ -125,7 +125,7 @@ class MergeLawsTest {
      * Returns what the view hash covers: live members, their incarnations and metadata versions.
      */
     private static List<String> liveView(TestNode node) {
-        return node.swim.members().stream()
+        return node.members().stream()
                 .filter(member -> member.status().isLive())
                 .map(m -> m.id() + " i" + m.incarnation() + " v" + version(m))
                 .sorted()
@@ -140,7 +140,7 @@ class MergeLawsTest {
     private static List<Member> viewAfter(List<Rumor> rumors) {
         TestNode node = new TestNode(NodeConfig.lan());
         rumors.forEach(rumor -> node.receive(SENDER, rumor));
-        return node.swim.members().stream()
+        return node.members().stream()
                 .filter(member -> !member.id().equals(SELF))
                 .filter(member -> !member.id().equals(SENDER))
                 .map(MergeLawsTest::deadAsSuspect)
@@ -171,7 +171,7 @@ class MergeLawsTest {
                                         new Rumor.Metadata(
                                                 member.id(),
                                                 metadata.version(),
-                                                MetadataCodec.encode(metadata))));
+                                                TestRecords.encode(metadata))));
         return rumors;
     }
 
@@ -213,7 +213,7 @@ class MergeLawsTest {
         NodeMetadata metadata =
                 new NodeMetadata(
                         version, NodeMetadata.first(Map.of("v", owner)).labels(), List.of());
-        return new Rumor.Metadata(about, version, MetadataCodec.encode(metadata));
+        return new Rumor.Metadata(about, version, TestRecords.encode(metadata));
     }
 
     private static NodeId about(Random random) {

@@ -58,7 +58,7 @@ class MetadataLimitTest {
         useUpBurst();
         NodeMetadata before = ownMetadata();
         setInstance(instance(77));
-        node.swim.setInstances(node.now, before.instances());
+        node.setInstances(before.instances());
         node.run(2_000);
         assertThat(ownMetadata()).isEqualTo(before);
     }
@@ -77,7 +77,7 @@ class MetadataLimitTest {
     @Test
     void removedInstancesAreSentAtOnce() {
         useUpBurst();
-        node.swim.setInstances(node.now, List.of());
+        node.setInstances(List.of());
         assertThat(ownMetadata().instances()).isEmpty();
     }
 
@@ -86,7 +86,7 @@ class MetadataLimitTest {
         useUpBurst();
         long before = ownMetadata().version();
         for (int i = 0; i < 200; i++) {
-            node.swim.setInstances(node.now, instances(200 - i)); // removes one instance each time
+            node.setInstances(instances(200 - i)); // removes one instance each time
         }
         assertThat(ownMetadata().version() - before).isLessThanOrEqualTo(URGENT_BURST);
     }
@@ -97,9 +97,13 @@ class MetadataLimitTest {
         NodeMetadata before = ownMetadata();
         List<Instance> huge =
                 IntStream.range(0, 100)
-                        .mapToObj(i -> instance(i).withMetadata(Map.of("k", "v".repeat(1000))))
+                        .mapToObj(
+                                i ->
+                                        instance(i)
+                                                .withId("i" + i)
+                                                .withMetadata(Map.of("k", "v".repeat(1000))))
                         .toList();
-        assertThatThrownBy(() -> node.swim.setInstances(node.now, huge))
+        assertThatThrownBy(() -> node.setInstances(huge))
                 .isInstanceOf(IllegalArgumentException.class);
         node.run(1_000);
         assertThat(ownMetadata()).isEqualTo(before);
@@ -126,7 +130,7 @@ class MetadataLimitTest {
         NodeMetadata before = ownMetadata();
         setInstance(instance(99));
         node.swim.awaitVisible(node.now, 1, 1.0, 60_000 * MILLI);
-        node.swim.setInstances(node.now, before.instances());
+        node.setInstances(before.instances());
         node.receive(A, new Message.Ack(1, 0, before.version()));
         assertThat(node.endedWaits).containsExactly(Map.entry(1L, new Visibility(1, 1)));
     }
@@ -138,7 +142,7 @@ class MetadataLimitTest {
     }
 
     private void setInstance(Instance instance) {
-        node.swim.setInstances(node.now, List.of(instance));
+        node.setInstances(List.of(instance));
     }
 
     private NodeMetadata ownMetadata() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
+import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.PacketReader;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
@@ -38,7 +39,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -101,22 +102,23 @@ class RecordedReleasesTest {
 
         List<Message> messages = replay(recording, node);
 
-        Catalog catalog = CatalogKeeper.catalogOf(node.members());
+        List<Member> members = alone.members(RECEIVER);
+        Catalog catalog = CatalogKeeper.catalogOf(members);
         assertThat(catalog.all("orders")).map(CatalogEntry::instance).containsExactly(OWN);
         assertThat(catalog.all("billing")).map(CatalogEntry::instance).containsExactly(HELD);
         assertThat(catalog.all("billing").get(0).hold())
                 .contains(new CatalogEntry.Hold(Holding.OVERDUE, 7));
         assertThat(catalog.remote("orders")).map(CatalogEntry::instance).containsExactly(IMPORTED);
-        assertThat(node.members()).flatMap(Member::links).containsExactly(LINK);
-        assertThat(node.members())
+        assertThat(members).flatMap(Member::links).containsExactly(LINK);
+        assertThat(members)
                 .flatMap(Member::problems)
                 .containsExactly(new NodeProblem(ProblemKind.BRIDGE_OPEN, "port 8761"));
-        assertThat(node.members())
+        assertThat(members)
                 .filteredOn(it -> it.status() == MemberStatus.LEFT)
                 .map(Member::id)
                 .containsExactly(LEAVING);
         // No time passes in a replay, so the suspicion does not expire.
-        assertThat(node.members())
+        assertThat(members)
                 .filteredOn(it -> it.status() == MemberStatus.SUSPECT)
                 .map(Member::id)
                 .containsExactly(CRASHING);
@@ -170,9 +172,10 @@ class RecordedReleasesTest {
         cluster.run(5);
         cluster.start(RECEIVER, BRIDGE);
         cluster.run(3);
-        announce(cluster, new HeldInstance(WITHDRAWN, Holding.ELSEWHERE, 2, true));
+        HeldInstance withdrawal = new HeldInstance(WITHDRAWN, Holding.ELSEWHERE, 2, true);
+        announce(cluster, withdrawal);
         cluster.run(1);
-        bridge.setProblem(cluster.nowNanos(), ProblemKind.BRIDGE_OPEN, Optional.of("port 8761"));
+        announce(cluster, withdrawal, new NodeProblem(ProblemKind.BRIDGE_OPEN, "port 8761"));
         bridge.publish(cluster.nowNanos(), "prices", new byte[] {42});
         cluster.crash(CRASHING);
         cluster.run(10);
@@ -181,13 +184,18 @@ class RecordedReleasesTest {
         return lines;
     }
 
-    private static void announce(TestCluster cluster, HeldInstance changing) {
+    private static void announce(
+            TestCluster cluster, HeldInstance changing, NodeProblem... problems) {
         List<HeldInstance> held =
                 List.of(
                         new HeldInstance(HELD, Holding.OVERDUE, 7, false),
                         changing,
                         new HeldInstance(IMPORTED, Holding.ELSEWHERE, 1, false));
-        cluster.node(BRIDGE).setInstances(cluster.nowNanos(), List.of(OWN), held, List.of(LINK));
+        RecordEncoder encoder = new RecordEncoder(new TreeMap<>());
+        cluster.node(BRIDGE)
+                .setRecords(
+                        cluster.nowNanos(),
+                        encoder.encode(List.of(OWN), held, List.of(LINK), List.of(problems)));
     }
 
     private static String line(

@@ -115,7 +115,7 @@ class SwimDisseminationPaperTest {
     void ownNewsIsSentToAllMembersTwice() {
         NodeId[] members = {A, B, C, nodeId(5, 1), nodeId(6, 1)};
         TestNode node = withoutPendingRumors(members);
-        node.swim.setInstances(node.now, List.of(Instance.of("cart", "1", "h", 1)));
+        node.setInstances(List.of(Instance.of("cart", "1", "h", 1)));
         node.run(200);
         for (NodeId member : members) {
             assertThat(node.sent)

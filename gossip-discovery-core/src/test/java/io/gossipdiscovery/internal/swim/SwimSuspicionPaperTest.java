@@ -69,7 +69,7 @@ class SwimSuspicionPaperTest {
         node.receive(A, new Rumor.Suspect(SELF, 1, A, NO_REPLY));
         node.run(20);
         assertThat(node.sentRumors(Rumor.Alive.class)).contains(new Rumor.Alive(SELF, 2));
-        assertThat(node.swim.members().get(0).incarnation()).isEqualTo(2);
+        assertThat(node.members().get(0).incarnation()).isEqualTo(2);
     }
 
     @Test
@@ -78,7 +78,7 @@ class SwimSuspicionPaperTest {
         TestNode node = TestNode.withMembers(A, B);
         node.receive(A, new Rumor.Suspect(SELF, 1, A, NO_REPLY));
         node.receive(B, new Rumor.Suspect(SELF, 1, B, NO_REPLY));
-        assertThat(node.swim.members().get(0).incarnation()).isEqualTo(2);
+        assertThat(node.members().get(0).incarnation()).isEqualTo(2);
     }
 
     @Test

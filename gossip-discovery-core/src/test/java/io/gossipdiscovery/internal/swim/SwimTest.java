@@ -279,7 +279,7 @@ class SwimTest {
         TestNode node = TestNode.withMembers(A);
         Map<String, String> large = Map.of("a", "x".repeat(1000), "b", "y".repeat(1000));
         Instance instance = Instance.of("s", "i", "h", 1).withMetadata(large);
-        node.swim.setInstances(node.now, List.of(instance));
+        node.setInstances(List.of(instance));
         node.run(50);
         assertThat(node.sentRumors(Rumor.Metadata.class)).isEmpty();
         assertThat(node.sentRumors(Rumor.MetadataVersion.class))

@@ -1,5 +1,8 @@
 package io.gossipdiscovery.internal.swim;
 
+import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
+import io.gossipdiscovery.internal.catalog.records.RecordCodec;
+import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
@@ -34,6 +37,7 @@ public final class TestCluster {
 
     private final NodeConfig config = NodeConfig.lan();
     private final Map<Address, Swim> nodes = new LinkedHashMap<>();
+    private final Map<Address, MemberDecoder> decoders = new LinkedHashMap<>();
     private final Queue<Runnable> arriving = new ArrayDeque<>();
     private long now;
     private PacketTap tap = (transport, from, to, packet) -> {};
@@ -63,9 +67,19 @@ public final class TestCluster {
 
     public void start(NodeId id, NodeId seed) {
         Random random = new Random(id.address().low());
-        Swim swim = new Swim(id, config, WireVersions.CURRENT, random, new Sender(id), event -> {});
+        MemberDecoder decoder = new MemberDecoder(id.address(), event -> {});
+        Swim swim =
+                new Swim(
+                        id,
+                        config,
+                        WireVersions.CURRENT,
+                        RecordCodec.HINTS,
+                        random,
+                        new Sender(id),
+                        decoder);
         nodes.put(id.address(), swim);
-        swim.start(now);
+        decoders.put(id.address(), decoder);
+        swim.start(now, List.of());
         swim.setSeeds(now, List.of(seed.address()));
     }
 
@@ -74,7 +88,13 @@ public final class TestCluster {
     }
 
     public void register(NodeId id, Instance... instances) {
-        node(id).setInstances(now, List.of(instances));
+        RecordEncoder encoder = new RecordEncoder(config.labels());
+        node(id).setRecords(
+                        now, encoder.encode(List.of(instances), List.of(), List.of(), List.of()));
+    }
+
+    public List<Member> members(NodeId id) {
+        return decoders.get(id.address()).members();
     }
 
     /** Ends a node together with its machine. */
@@ -92,11 +112,11 @@ public final class TestCluster {
 
     /** Number of members that any node considers ALIVE or SUSPECT. */
     public long knownMembers() {
-        return nodes.values().stream().flatMap(TestCluster::live).distinct().count();
+        return nodes.values().stream().flatMap(this::live).distinct().count();
     }
 
-    private static Stream<NodeId> live(Swim node) {
-        return node.members().stream().filter(m -> m.status().isLive()).map(Member::id);
+    private Stream<NodeId> live(Swim node) {
+        return members(node.self()).stream().filter(m -> m.status().isLive()).map(Member::id);
     }
 
     /** Sends rumors in the name of a member. */

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.swim;
 
+import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
@@ -45,6 +46,7 @@ public final class TestContext {
         return new SwimContext(
                 config,
                 WireVersions.CURRENT,
+                RecordCodec.HINTS,
                 new Timers(),
                 random,
                 outbox,

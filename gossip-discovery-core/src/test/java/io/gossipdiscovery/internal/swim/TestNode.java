@@ -2,10 +2,14 @@ package io.gossipdiscovery.internal.swim;
 
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
+import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
+import io.gossipdiscovery.internal.catalog.records.RecordCodec;
+import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
+import io.gossipdiscovery.internal.catalog.records.TestRecords;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Message;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.PacketReader;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
@@ -15,15 +19,16 @@ import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.Visibility;
 
 import java.nio.ByteBuffer;
@@ -37,7 +42,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** One node under test. Its output is recorded, and the test moves its clock. */
-public final class TestNode implements Outbox, SwimListener {
+public final class TestNode implements Outbox, MemberListener {
     public static final long MILLI = 1_000_000L;
     public static final NodeId SELF = nodeId(1, 10);
 
@@ -67,19 +72,23 @@ public final class TestNode implements Outbox, SwimListener {
     public long now = 5_000 * MILLI;
 
     private final NodeConfig config;
+    private final RecordEncoder encoder;
+    private final MemberDecoder decoder = new MemberDecoder(SELF.address(), it -> it.accept(this));
     private final Set<Sent> answeredLifelines = new HashSet<>();
 
     public TestNode(NodeConfig config) {
         this.config = config;
+        encoder = new RecordEncoder(config.labels());
         swim =
                 new Swim(
                         SELF,
                         config,
                         WireVersions.CURRENT,
+                        RecordCodec.HINTS,
                         new Random(1),
                         this,
-                        event -> event.accept(this));
-        swim.start(now);
+                        decoder);
+        swim.start(now, encoder.first());
     }
 
     /** A node with LAN timings that knows these members. */
@@ -105,7 +114,7 @@ public final class TestNode implements Outbox, SwimListener {
         NodeMetadata metadata =
                 new NodeMetadata(
                         version, new TreeMap<>(), List.of(Instance.of(service, "i", "h", 1)));
-        return new Rumor.Metadata(owner, version, MetadataCodec.encode(metadata));
+        return new Rumor.Metadata(owner, version, TestRecords.encode(metadata));
     }
 
     /** Makes the node consider a member dead. */
@@ -195,8 +204,21 @@ public final class TestNode implements Outbox, SwimListener {
         return all;
     }
 
+    public List<Member> members() {
+        return decoder.members();
+    }
+
+    public void setInstances(List<Instance> instances) {
+        setInstances(instances, List.of(), List.of());
+    }
+
+    public void setInstances(
+            List<Instance> instances, List<HeldInstance> held, List<SiteLink> links) {
+        swim.setRecords(now, encoder.encode(instances, held, links, List.of()));
+    }
+
     public Member member(NodeId node) {
-        return swim.members().stream()
+        return members().stream()
                 .filter(m -> m.id().address().equals(node.address()))
                 .findFirst()
                 .orElse(null);

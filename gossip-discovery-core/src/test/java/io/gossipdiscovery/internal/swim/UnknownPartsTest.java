@@ -30,9 +30,10 @@ class UnknownPartsTest {
     }
 
     @Test
-    void metadataIsHashedAndPassedOnWithItsUnknownField() {
+    void metadataIsHashedAndPassedOnWithItsUnknownRecord() {
         Rumor.Metadata known = TestNode.metadata(A, 5, "orders");
-        byte[] longer = Arrays.copyOf(known.content(), known.content().length + 3);
+        byte[] longer = Arrays.copyOf(known.content(), known.content().length + 2);
+        longer[known.content().length] = 31; // an empty record of kind 31
         TestNode other = TestNode.withMembers(A, B);
         other.receive(A, known);
 

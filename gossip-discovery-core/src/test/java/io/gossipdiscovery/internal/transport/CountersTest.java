@@ -3,15 +3,13 @@ package io.gossipdiscovery.internal.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.message.DropReason;
+import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
 import io.gossipdiscovery.internal.transport.Counters.Count;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 
 import org.junit.jupiter.api.Test;
-
-import java.util.Optional;
 
 class CountersTest {
     private final Counters counters = new Counters();
@@ -51,27 +49,27 @@ class CountersTest {
 
     @Test
     void suspicionsAreCountedForEachProcess() {
-        Member alive = member(1, MemberStatus.ALIVE);
-        Member suspect = member(1, MemberStatus.SUSPECT);
-        counters.memberChanged(null, suspect);
-        counters.memberChanged(suspect, member(2, MemberStatus.ALIVE));
-        counters.memberChanged(alive, alive);
+        MemberSnapshot alive = member(1, MemberStatus.ALIVE);
+        MemberSnapshot suspect = member(1, MemberStatus.SUSPECT);
+        counters.snapshotChanged(null, suspect);
+        counters.snapshotChanged(suspect, member(2, MemberStatus.ALIVE));
+        counters.snapshotChanged(alive, alive);
         assertThat(counters.snapshot())
                 .containsEntry("suspicions.raised", 0L)
                 .containsEntry("suspicions.refuted", 0L);
 
-        counters.memberChanged(alive, suspect);
-        counters.memberChanged(suspect, suspect);
-        counters.memberChanged(suspect, alive);
-        counters.memberChanged(suspect, member(1, MemberStatus.DEAD));
+        counters.snapshotChanged(alive, suspect);
+        counters.snapshotChanged(suspect, suspect);
+        counters.snapshotChanged(suspect, alive);
+        counters.snapshotChanged(suspect, member(1, MemberStatus.DEAD));
         assertThat(counters.snapshot())
                 .containsEntry("suspicions.raised", 1L)
                 .containsEntry("suspicions.refuted", 1L);
     }
 
-    private static Member member(long generation, MemberStatus status) {
+    private static MemberSnapshot member(long generation, MemberStatus status) {
         NodeId id = new NodeId(Address.v4(1, 1), generation);
-        return new Member(id, status, 1, Optional.empty());
+        return new MemberSnapshot(id, status, 1, null, false, false, false);
     }
 
     @Test

@@ -2,17 +2,19 @@ package io.gossipdiscovery.internal.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
+import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.swim.NodeHistorySource;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.message.DropReason;
+import io.gossipdiscovery.internal.swim.message.MetadataRecord;
+import io.gossipdiscovery.internal.swim.message.RecordKey;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.Listeners;
+import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 
 import org.junit.jupiter.api.AfterEach;
@@ -29,6 +31,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -38,7 +41,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Tests the driver with the real protocol and real sockets. */
-class ProtocolDriverTest implements ProtocolDriver.Owner, SwimListener, Outbox {
+class ProtocolDriverTest implements ProtocolDriver.Owner, MemberListener, Outbox {
     private static final Instance CART = Instance.of("cart", "1", "127.0.0.1", 80);
 
     private final EventLoopThread eventLoop = EventLoopThread.open(new Counters());
@@ -62,11 +65,12 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, SwimListener, Outbox {
                         self,
                         NodeConfig.local(),
                         WireVersions.CURRENT,
+                        RecordCodec.HINTS,
                         new Random(1),
                         this,
                         listeners);
         driver = new ProtocolDriver(eventLoop, transport, swim, listeners, this);
-        driver.start();
+        driver.start(List.of());
         Await.until("the first turn ends", () -> turns.get() > 0);
     }
 
@@ -85,7 +89,13 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, SwimListener, Outbox {
     @Test
     void anExceptionOfTheProtocolIsReportedAndTheLoopGoesOn() {
         observerThrows = true;
-        driver.command(now -> swim.setInstances(now, List.of(CART)));
+        driver.command(
+                now ->
+                        swim.setRecords(
+                                now,
+                                List.of(
+                                        new MetadataRecord(
+                                                new RecordKey(1, 0), new byte[1], null))));
         Await.until("reported", () -> eventLoop.counters().snapshot().get("failures") == 1);
         assertThat(eventLoop.firstFailure().join()).hasMessage("a listener");
         observerThrows = false;
@@ -221,15 +231,15 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, SwimListener, Outbox {
     }
 
     @Override
-    public NodeHistorySource historySource() {
-        return new NodeHistorySource(member -> List.of(), List::of);
+    public Optional<byte[]> queryReceived(Swim swim, byte[] query) {
+        return Optional.empty();
     }
 
     @Override
     public void connectionAttemptEnded(Address to, boolean isAccepted) {}
 
     @Override
-    public void memberChanged(Member before, Member after) {
+    public void snapshotChanged(MemberSnapshot before, MemberSnapshot after) {
         if (observerThrows) {
             throw new IllegalStateException("a listener");
         }

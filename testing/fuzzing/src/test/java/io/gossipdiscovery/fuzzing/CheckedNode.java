@@ -1,12 +1,14 @@
 package io.gossipdiscovery.fuzzing;
 
+import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
+import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.swim.NodeHistorySource;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
+import io.gossipdiscovery.internal.swim.message.MemberMetadata;
 import io.gossipdiscovery.internal.swim.message.Message;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.PacketReader;
 import io.gossipdiscovery.internal.swim.message.Rumor;
@@ -14,7 +16,6 @@ import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
@@ -34,13 +35,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /** One node, and what must hold whatever happens to it. */
-final class CheckedNode implements Outbox, SwimListener {
+final class CheckedNode implements Outbox, MemberListener {
     /** Takes the packets that a node sends. */
     interface Network {
         void send(
@@ -84,6 +86,7 @@ final class CheckedNode implements Outbox, SwimListener {
     /** Packets that are on the way to this node. */
     private final Queue<Arrival> arrivals = new ArrayDeque<>();
 
+    private final MemberDecoder decoder;
     private final Set<Address> lifelines = new HashSet<>();
     private final Set<Long> waits = new HashSet<>();
     private long lastWait;
@@ -98,14 +101,8 @@ final class CheckedNode implements Outbox, SwimListener {
         this.address = id.address();
         this.network = network;
         RandomGenerator random = new SplittableRandom(id.address().low());
-        swim =
-                new Swim(
-                        id,
-                        CONFIG,
-                        WireVersions.CURRENT,
-                        random,
-                        this,
-                        event -> event.accept(this));
+        decoder = new MemberDecoder(address, event -> event.accept(this));
+        swim = new Swim(id, CONFIG, WireVersions.CURRENT, RecordCodec.HINTS, random, this, decoder);
     }
 
     Address address() {
@@ -116,8 +113,12 @@ final class CheckedNode implements Outbox, SwimListener {
         return isLeaving;
     }
 
+    List<Member> members() {
+        return decoder.members();
+    }
+
     Member self() {
-        return swim.members().get(0);
+        return members().get(0);
     }
 
     void awaitVisible(long now, double fraction, long timeoutNanos) {
@@ -127,7 +128,7 @@ final class CheckedNode implements Outbox, SwimListener {
 
     void ask(long now, long timeoutNanos) {
         questions.add(++lastQuestion);
-        List<NodeId> members = swim.members().stream().map(Member::id).toList();
+        List<NodeId> members = members().stream().map(Member::id).toList();
         Message.Question question = new Message.Question(lastQuestion, "test", new byte[0]);
         swim.ask(now, question, members, timeoutNanos);
     }
@@ -165,7 +166,7 @@ final class CheckedNode implements Outbox, SwimListener {
     }
 
     void check() {
-        List<Member> members = swim.members();
+        List<Member> members = members();
         Member self = members.get(0);
         require(self.id().equals(swim.self()), "does not list itself first:", self);
         require(self.id().address().equals(address), "has moved to", self);
@@ -208,11 +209,7 @@ final class CheckedNode implements Outbox, SwimListener {
     private List<Rumor> view(long now) {
         byte[] request = Packets.write(Packets.PEER, 0, new Message.ViewRequest(), List.of());
         return swim
-                .answerReader(
-                        now,
-                        address,
-                        ByteBuffer.wrap(request),
-                        new NodeHistorySource(member -> List.of(), List::of))
+                .answerReader(now, address, ByteBuffer.wrap(request), query -> Optional.empty())
                 .stream()
                 .flatMap(part -> reader.read(TransportKind.TCP, address, part).rumors().stream())
                 .toList();
@@ -222,7 +219,7 @@ final class CheckedNode implements Outbox, SwimListener {
         contentHashes.clear();
         for (Rumor rumor : view(0)) { // the time of a node never goes back, so 0 leaves it as it is
             if (rumor instanceof Rumor.Metadata metadata) {
-                contentHashes.put(metadata.about(), MetadataCodec.hash(metadata.content()));
+                contentHashes.put(metadata.about(), MemberMetadata.read(metadata).hash());
             }
         }
     }

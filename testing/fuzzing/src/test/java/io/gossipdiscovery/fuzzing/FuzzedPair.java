@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** A node to which everything can happen, and a healthy neighbour. */
 final class FuzzedPair implements CheckedNode.Network {
@@ -40,8 +41,8 @@ final class FuzzedPair implements CheckedNode.Network {
     private long now = 1;
 
     FuzzedPair() {
-        node.swim.start(now);
-        neighbour.swim.start(now);
+        node.swim.start(now, List.of());
+        neighbour.swim.start(now, List.of());
         node.swim.setSeeds(now, List.of(Packets.PEER.address()));
         neighbour.swim.setSeeds(now, List.of(Packets.SELF.address()));
     }
@@ -69,7 +70,7 @@ final class FuzzedPair implements CheckedNode.Network {
     }
 
     private Address member(int number) {
-        List<Member> members = node.swim.members();
+        List<Member> members = node.members();
         return members.get(number % members.size()).id().address();
     }
 
@@ -77,7 +78,9 @@ final class FuzzedPair implements CheckedNode.Network {
         if (!node.isLeaving()) {
             instances =
                     port == 0 ? List.of() : List.of(Instance.of("orders", "1", "10.0.0.1", port));
-            node.swim.setInstances(now, instances);
+            node.swim.setRecords(
+                    now,
+                    Packets.records(new NodeMetadata(1, new TreeMap<>(), instances)).records());
         }
     }
 
@@ -184,7 +187,7 @@ final class FuzzedPair implements CheckedNode.Network {
      */
     private static void checkSees(CheckedNode one, CheckedNode other) {
         Member truth = other.self();
-        for (Member seen : one.swim.members()) {
+        for (Member seen : one.members()) {
             if (seen.id().equals(truth.id())) {
                 boolean isRight =
                         seen.status() == truth.status()
@@ -194,6 +197,6 @@ final class FuzzedPair implements CheckedNode.Network {
                 return;
             }
         }
-        one.require(false, "does not see", truth, "but", one.swim.members());
+        one.require(false, "does not see", truth, "but", one.members());
     }
 }

@@ -2,14 +2,17 @@ package io.gossipdiscovery.fuzzing;
 
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
-import io.gossipdiscovery.internal.report.EndedInstance;
+import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
+import io.gossipdiscovery.internal.report.Query;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
+import io.gossipdiscovery.internal.swim.message.MemberMetadata;
 import io.gossipdiscovery.internal.swim.message.Message;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
+import io.gossipdiscovery.internal.swim.message.RecordKey;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.RumorCodec;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
+import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
@@ -66,39 +69,23 @@ final class Packets {
                         new Message.MetadataRequest(List.of(SELF, OTHER)),
                         new Message.Replaced(0, PEER.generation()),
                         new Message.ViewRequest(),
-                        new Message.DetailsRequest(OTHER.address()),
+                        new Message.Query(new Query.Details(OTHER.address()).encode()),
                         new Message.Unreachable("10.0.0.1", 8080),
                         new Message.Events(1, 1, 2, 1, true, events),
                         new Message.EventRequest(0, 1),
                         new Message.Question(1, "q", new byte[] {1}),
                         new Message.Answer(1, new byte[] {1}),
-                        new Message.EndedRequest(),
-                        new Message.Ended(
-                                List.of(
-                                        new EndedInstance(
-                                                OTHER,
-                                                metadata()
-                                                        .instances()
-                                                        .get(0)
-                                                        .withMetadata(Map.of()),
-                                                EndedInstance.Cause.DIED,
-                                                Instant.EPOCH,
-                                                NO_REPLY))));
+                        new Message.QueryReply(0, true, new byte[] {1}));
         List<Rumor> rumors =
                 List.of(
                         new Rumor.Alive(OTHER, 1),
                         new Rumor.Suspect(SELF, 1, PEER, NO_REPLY),
                         new Rumor.Dead(OTHER, 1, PEER, 0, FailureEvidence.CONNECTION_REFUSED, SELF),
                         new Rumor.Left(OTHER, 1, 0),
-                        new Rumor.Metadata(PEER, 1, MetadataCodec.encode(metadata())),
+                        records(metadata()).toRumor(PEER),
                         new Rumor.MetadataVersion(OTHER, 1),
-                        new Rumor.MetadataDelta(
-                                PEER,
-                                1,
-                                2,
-                                0,
-                                new byte[0],
-                                List.of(new byte[] {2, 'd', 'b', 1, '1'})));
+                        records(metadata().next(List.of()))
+                                .toDelta(PEER, 1, List.of(new RecordKey(1, 0))));
         return Stream.concat(
                 messages.stream()
                         .map(message -> write(PEER, SELF.generation(), message, List.of())),
@@ -110,6 +97,14 @@ final class Packets {
                                                 SELF.generation(),
                                                 new Message.Gossip(),
                                                 List.of(rumor))));
+    }
+
+    static MemberMetadata records(NodeMetadata it) {
+        RecordEncoder encoder = new RecordEncoder(it.labels());
+        return new MemberMetadata(
+                it.version(),
+                WireVersions.CURRENT,
+                encoder.encode(it.instances(), it.held(), it.links(), it.problems()));
     }
 
     static NodeMetadata metadata() {

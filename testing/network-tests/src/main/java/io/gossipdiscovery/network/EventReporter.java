@@ -1,6 +1,6 @@
 package io.gossipdiscovery.network;
 
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.network.Event.Kind;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.Consumer;
 
 /** Turns what a node learns about other members into events. Runs on the event loop. */
-final class EventReporter implements SwimListener {
+final class EventReporter implements MemberListener {
     private final int node;
     private final Consumer<Event> output;
 

@@ -1,11 +1,11 @@
 package io.gossipdiscovery.sim;
 
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
 import io.gossipdiscovery.model.Address;
@@ -35,7 +35,7 @@ final class EncryptedSwim implements Protocol.Factory {
             NodeConfig config,
             RandomGenerator random,
             Outbox outbox,
-            SwimListener listener) {
+            MemberListener listener) {
         // Random numbers of its own, so that the protocol behaves as it does without encryption.
         long seed = WireFormat.mix(self.address().hashCode() + WireFormat.mix(self.generation()));
         PacketCipher cipher =

@@ -3,13 +3,13 @@ package io.gossipdiscovery.sim;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.messaging.UserEvent;
@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Takes the packets and events of one process, checks them, and passes them on. */
-final class NodeOutput implements Outbox, SwimListener {
+final class NodeOutput implements Outbox, MemberListener {
     private final SimWorld world;
     private final SimNode node;
     private final VisibilityWaits waits;

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.sim;
 
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
@@ -34,7 +35,7 @@ public interface Protocol {
                 NodeConfig config,
                 RandomGenerator random,
                 Outbox outbox,
-                SwimListener listener);
+                MemberListener listener);
     }
 
     /** Starts. Called once, before everything else. */

@@ -1,24 +1,35 @@
 package io.gossipdiscovery.sim;
 
+import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
+import io.gossipdiscovery.internal.catalog.records.RecordCodec;
+import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.MetadataRecord;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.internal.swim.runtime.TcpFault;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /** Our own protocol. Passes every call on to {@link Swim}. */
@@ -27,6 +38,13 @@ public class SwimProtocol implements Protocol {
     private static final long LEAVE_WAIT_NANOS = 2_750_000_000L;
 
     private final Swim swim;
+    private final RecordEncoder encoder;
+    private final MemberDecoder decoder;
+    private final Map<ProblemKind, NodeProblem> problems = new TreeMap<>();
+
+    /** Whether the protocol has reported a change of a TCP fault that is not announced yet. */
+    private boolean isTcpFaultChanged;
+
     private List<Instance> instances = List.of();
     private List<HeldInstance> held = List.of();
     private List<SiteLink> links = List.of();
@@ -48,12 +66,16 @@ public class SwimProtocol implements Protocol {
             RandomGenerator random,
             Outbox outbox,
             SwimListener... listeners) {
-        swim = new Swim(self, config, versions, random, outbox, List.of(listeners)::forEach);
+        List<SwimListener> all = new ArrayList<>(List.of(listeners));
+        all.add(new TcpFaults());
+        encoder = new RecordEncoder(config.labels());
+        decoder = new MemberDecoder(self.address(), all::forEach);
+        swim = new Swim(self, config, versions, RecordCodec.HINTS, random, outbox, decoder);
     }
 
     @Override
     public void start(long nowNanos) {
-        swim.start(nowNanos);
+        swim.start(nowNanos, encoder.first());
     }
 
     @Override
@@ -63,20 +85,40 @@ public class SwimProtocol implements Protocol {
 
     @Override
     public void setInstances(long nowNanos, List<Instance> instances) {
-        swim.setInstances(nowNanos, instances, held, links);
+        swim.setRecords(nowNanos, records(instances, held, links));
         this.instances = instances;
     }
 
     @Override
     public void setHeld(long nowNanos, List<HeldInstance> held, List<SiteLink> links) {
-        swim.setInstances(nowNanos, instances, held, links);
+        swim.setRecords(nowNanos, records(instances, held, links));
         this.held = held;
         this.links = links;
     }
 
     @Override
     public void setProblem(long nowNanos, ProblemKind kind, Optional<String> detail) {
-        swim.setProblem(nowNanos, kind, detail);
+        storeProblem(kind, detail);
+        swim.setRecords(nowNanos, records(instances, held, links));
+    }
+
+    private void storeProblem(ProblemKind kind, Optional<String> detail) {
+        detail.ifPresentOrElse(
+                it -> problems.put(kind, new NodeProblem(kind, it)), () -> problems.remove(kind));
+    }
+
+    /** Returns what this node announces. A test can add records of an invented kind. */
+    protected List<MetadataRecord> records(
+            List<Instance> instances, List<HeldInstance> held, List<SiteLink> links) {
+        return encoder.encode(instances, held, links, List.copyOf(problems.values()));
+    }
+
+    /** Announces a TCP fault after the protocol has returned, because it is not reentrant. */
+    private void announceTcpFault(long nowNanos) {
+        if (isTcpFaultChanged) {
+            isTcpFaultChanged = false;
+            swim.setRecords(nowNanos, records(instances, held, links));
+        }
     }
 
     @Override
@@ -87,6 +129,7 @@ public class SwimProtocol implements Protocol {
     @Override
     public void receive(long nowNanos, TransportKind transport, Address from, ByteBuffer packet) {
         swim.receive(nowNanos, transport, from, packet);
+        announceTcpFault(nowNanos);
     }
 
     @Override
@@ -139,6 +182,7 @@ public class SwimProtocol implements Protocol {
     @Override
     public void advance(long nowNanos) {
         swim.advance(nowNanos);
+        announceTcpFault(nowNanos);
     }
 
     @Override
@@ -153,7 +197,7 @@ public class SwimProtocol implements Protocol {
 
     @Override
     public List<Member> members() {
-        return swim.members();
+        return decoder.members();
     }
 
     @Override
@@ -184,5 +228,14 @@ public class SwimProtocol implements Protocol {
     @Override
     public int localHealth() {
         return swim.localHealth();
+    }
+
+    private final class TcpFaults implements SwimListener {
+        @Override
+        public void tcpFaultChanged(@Nullable TcpFault fault) {
+            storeProblem(
+                    ProblemKind.TCP_BLOCKED, Optional.ofNullable(fault).map(decoder::describe));
+            isTcpFaultChanged = true;
+        }
     }
 }

@@ -4,20 +4,21 @@ import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.ProbeConfig;
+import io.gossipdiscovery.internal.swim.message.MemberMetadata;
 import io.gossipdiscovery.internal.swim.message.Message;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.RumorCodec;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
+import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
@@ -212,7 +213,7 @@ final class ConversationCommands {
                     case "dead" -> new Rumor.Dead(about, number, sender, 0, NO_REPLY, null);
                     case "left" -> new Rumor.Left(about, number, 0);
                     case "generation" -> new Rumor.Alive(new NodeId(about.address(), number), 1);
-                    default -> new Rumor.Metadata(about, number, forgedMetadata(number));
+                    default -> forgedMetadata(number).toRumor(about);
                 };
         PacketWriter packet =
                 new PacketWriter(cluster.node(from).config().cluster(), WireFormat.MAX_TCP_BYTES);
@@ -228,9 +229,13 @@ final class ConversationCommands {
                                         packet.finish()));
     }
 
-    private static byte[] forgedMetadata(long version) {
+    private static MemberMetadata forgedMetadata(long version) {
         List<Instance> forged = List.of(Instance.of("forged", "forged-1", "10.6.6.6", 666));
-        return MetadataCodec.encode(new NodeMetadata(version, new TreeMap<>(), forged));
+        RecordEncoder encoder = new RecordEncoder(new TreeMap<>());
+        return new MemberMetadata(
+                version,
+                WireVersions.CURRENT,
+                encoder.encode(forged, List.of(), List.of(), List.of()));
     }
 
     /** {@code 150ms} or {@code 2s}. */

@@ -2,6 +2,7 @@ package io.gossipdiscovery.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.Explanation;
 import io.gossipdiscovery.internal.report.Explanation.Step;
@@ -10,7 +11,6 @@ import io.gossipdiscovery.internal.report.HistoryEntry.Kind;
 import io.gossipdiscovery.internal.report.history.History;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.scenarios.Scenario;
@@ -183,7 +183,7 @@ class ExplanationTest {
                 NodeConfig config,
                 RandomGenerator random,
                 Outbox outbox,
-                SwimListener listener) {
+                MemberListener listener) {
             if (!self.address().equals(SimAddresses.of(0))) {
                 return new SwimProtocol(self, config, random, outbox, listener);
             }

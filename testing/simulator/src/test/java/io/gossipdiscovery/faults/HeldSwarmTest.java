@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.HeldInstanceClaims;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
+import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -114,7 +114,7 @@ class HeldSwarmTest {
     private void change(SimNode node, BiPredicate<HeldInstanceClaims, CatalogSnapshot> change) {
         HeldInstanceClaims own =
                 claims.computeIfAbsent(
-                        node.events(), any -> new HeldInstanceClaims(MetadataCodec::size));
+                        node.events(), any -> new HeldInstanceClaims(RecordCodec::size));
         if (change.test(own, (CatalogSnapshot) node.catalog())) {
             cluster.setHeld(node.index(), own.announced());
         }

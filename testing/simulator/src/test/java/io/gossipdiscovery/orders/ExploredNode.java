@@ -1,12 +1,15 @@
 package io.gossipdiscovery.orders;
 
+import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
+import io.gossipdiscovery.internal.catalog.records.RecordCodec;
+import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -31,7 +34,7 @@ import java.util.random.RandomGenerator;
  * One of the three nodes. Checks each change of what it knows. Equal inputs lead to equal states,
  * so a hash of all inputs stands for the state.
  */
-final class ExploredNode implements Outbox, SwimListener {
+final class ExploredNode implements Outbox, MemberListener {
     private final ThreeNodes nodes;
     private final int index;
     private final Map<Address, Member> known = new HashMap<>();
@@ -43,6 +46,8 @@ final class ExploredNode implements Outbox, SwimListener {
     private final Set<Long> left = new HashSet<>();
 
     private @Nullable Swim swim;
+    private RecordEncoder encoder;
+    private MemberDecoder decoder;
     private boolean isLeaving;
     private boolean isLeaveCompleted;
     private long inputHash;
@@ -70,8 +75,12 @@ final class ExploredNode implements Outbox, SwimListener {
         return swim;
     }
 
+    List<Member> members() {
+        return decoder.members();
+    }
+
     Member self() {
-        return swim.members().get(0);
+        return members().get(0);
     }
 
     /** Returns what this node knows about another one, or null. */
@@ -86,17 +95,12 @@ final class ExploredNode implements Outbox, SwimListener {
         addInput(generation);
         NodeId id = new NodeId(address(index), generation);
         RandomGenerator random = new SplittableRandom(31 * generation + index);
-        swim =
-                new Swim(
-                        id,
-                        config,
-                        WireVersions.CURRENT,
-                        random,
-                        this,
-                        event -> event.accept(this));
-        swim.start(nodes.now());
+        encoder = new RecordEncoder(config.labels());
+        decoder = new MemberDecoder(id.address(), event -> event.accept(this));
+        swim = new Swim(id, config, WireVersions.CURRENT, RecordCodec.HINTS, random, this, decoder);
+        swim.start(nodes.now(), encoder.first());
         swim.setSeeds(nodes.now(), List.of(address(0)));
-        swim.setInstances(nodes.now(), instances);
+        swim.setRecords(nodes.now(), encoder.encode(instances, List.of(), List.of(), List.of()));
     }
 
     void leave() {
@@ -109,7 +113,7 @@ final class ExploredNode implements Outbox, SwimListener {
 
     void setInstances(List<Instance> instances) {
         addInput(-2);
-        swim.setInstances(nodes.now(), instances);
+        swim.setRecords(nodes.now(), encoder.encode(instances, List.of(), List.of(), List.of()));
     }
 
     void checkNow(int other) {

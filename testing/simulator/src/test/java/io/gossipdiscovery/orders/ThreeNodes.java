@@ -218,7 +218,7 @@ final class ThreeNodes {
     String views() {
         StringBuilder text = new StringBuilder();
         for (ExploredNode node : nodes) {
-            text.append(node.isRunning() ? node.swim().members() : "not running").append("\n");
+            text.append(node.isRunning() ? node.members() : "not running").append("\n");
         }
         return text.toString();
     }

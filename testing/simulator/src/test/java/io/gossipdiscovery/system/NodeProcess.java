@@ -7,8 +7,8 @@ import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.HeldInstanceClaims;
 import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.internal.node.JoinTracker;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
@@ -50,7 +50,7 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
 
     private final SimNode node;
     private final CatalogKeeper keeper = new CatalogKeeper();
-    private final HeldInstanceClaims claims = new HeldInstanceClaims(MetadataCodec::size);
+    private final HeldInstanceClaims claims = new HeldInstanceClaims(RecordCodec::size);
     private final Map<String, SiteLink> links = new TreeMap<>();
     private final Map<ProblemKind, Optional<String>> problems = new HashMap<>();
     private final List<Runnable> watchers = new ArrayList<>();

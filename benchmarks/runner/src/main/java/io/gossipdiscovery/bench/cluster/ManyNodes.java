@@ -1,10 +1,10 @@
 package io.gossipdiscovery.bench.cluster;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.ProbeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.network.RealCluster;
@@ -133,7 +133,7 @@ final class ManyNodes {
     }
 
     /** Counts the instances that one node would call. Polling all catalogs would take too long. */
-    private static final class InstanceCount implements SwimListener {
+    private static final class InstanceCount implements MemberListener {
         private volatile int value;
         private volatile long changedNanos;
 

@@ -4,6 +4,7 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.message.Message;
@@ -100,10 +101,11 @@ public class Operations {
                         SELF,
                         NodeConfig.lan(),
                         WireVersions.CURRENT,
+                        RecordCodec.HINTS,
                         new Random(1),
                         outbox,
                         event -> {});
-        swim.start(0);
+        swim.start(0, List.of());
         joinAll();
     }
 
@@ -119,7 +121,7 @@ public class Operations {
             now = t;
         }
         long before = replies;
-        if (receivePing() != before + 1 || swim.members().size() != NODES) {
+        if (receivePing() != before + 1 || swim.peers() != NODES - 1) {
             throw new IllegalStateException("The node does not know all members or does not reply");
         }
     }

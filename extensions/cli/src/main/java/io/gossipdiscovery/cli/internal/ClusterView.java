@@ -5,9 +5,9 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.internal.catalog.Router;
-import io.gossipdiscovery.internal.node.NodeReports;
 import io.gossipdiscovery.internal.report.ProblemTracker;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 public record ClusterView(Address node, List<Member> members) {
 
     public Catalog catalog() {
-        return NodeReports.catalogOf(members);
+        return CatalogKeeper.catalogOf(members);
     }
 
     /**

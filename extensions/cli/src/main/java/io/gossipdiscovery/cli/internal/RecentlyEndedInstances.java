@@ -1,11 +1,10 @@
 package io.gossipdiscovery.cli.internal;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.client.NodeClient;
-import io.gossipdiscovery.internal.node.NodeReports;
 import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.internal.report.EndedInstance.Cause;
 import io.gossipdiscovery.internal.report.MemberDetails;
+import io.gossipdiscovery.internal.report.Query;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -14,7 +13,6 @@ import io.gossipdiscovery.model.NodeId;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,7 +54,7 @@ public record RecentlyEndedInstances(List<EndedInstance> instances) {
                 .forEach(member -> witnesses.add(member.id().address()));
         witnesses.add(view.node());
         Map<Address, List<EndedInstance>> answers =
-                cluster.ask(witnesses, NodeClient::endedInstances);
+                cluster.ask(witnesses, (reader, node) -> reader.query(node, new Query.Ended()));
 
         Set<String> running = new HashSet<>();
         view.members().stream()
@@ -132,45 +130,33 @@ public record RecentlyEndedInstances(List<EndedInstance> instances) {
     }
 
     /**
-     * Reduces the history of an address to the lines about the process that ran the given instance.
+     * Reduces the history of an address to the steps about the process that ran the given instance.
      * Other processes may have used the address before or after it.
      *
-     * @param report the history, whose lines begin with a timestamp from the reporting node's clock
+     * @param report the history, whose steps begin with a timestamp from the reporting node's clock
      */
     public static MemberDetails only(EndedInstance ended, MemberDetails report) {
-        // The history has a "restart" line wherever a new process took over the address. Keep the
-        // lines between the start of the instance's process and the start of the next one. The
+        // The history has a restart step wherever a new process took over the address. Keep the
+        // steps between the start of the instance's process and the start of the next one. The
         // nodes' clocks differ, so the two starts cannot be identified by their exact times.
         // Instead, check whether a restart came before or after the middle of the process's
         // lifetime.
         Instant started = ended.node().started();
         Instant middle = started.plus(Duration.between(started, ended.at()).dividedBy(2));
         boolean isItsHistory = report.member().equals(ended.node());
-        List<String> lines = new ArrayList<>();
-        for (String line : report.history()) {
-            if (!NodeReports.isRestart(line)) {
-                lines.add(line);
-            } else if (isItsHistory || isBefore(line, middle)) {
-                lines.clear();
+        List<MemberDetails.Step> steps = new ArrayList<>();
+        for (MemberDetails.Step step : report.history()) {
+            if (!step.isRestart()) {
+                steps.add(step);
+            } else if (isItsHistory || step.at().isBefore(middle)) {
+                steps.clear();
             } else {
                 isItsHistory = true;
                 break;
             }
         }
         return new MemberDetails(
-                report.member(),
-                report.status(),
-                report.udp(),
-                report.tcp(),
-                isItsHistory ? lines : List.of());
-    }
-
-    private static boolean isBefore(String line, Instant time) {
-        try {
-            return Instant.parse(line.split(" ", 2)[0]).isBefore(time);
-        } catch (DateTimeParseException e) {
-            return false;
-        }
+                report.member(), report.status(), isItsHistory ? steps : List.of());
     }
 
     /**

@@ -1,7 +1,12 @@
 package io.gossipdiscovery.internal.node.engine;
 
+import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
+import io.gossipdiscovery.internal.catalog.records.RecordCodec;
+import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.Swim;
+import io.gossipdiscovery.internal.swim.message.MetadataRecord;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
@@ -25,6 +30,8 @@ public final class Engine {
     private final Transport transport;
     private final NodeId self;
     private final List<SwimListener> listeners;
+    private final List<MetadataRecord> firstRecords;
+    private final MemberDecoder decoder;
     private final Swim swim;
     private final ProtocolDriver driver;
 
@@ -51,19 +58,22 @@ public final class Engine {
         this.self = self;
         this.listeners = listeners;
         Random random = new Random(new SecureRandom().nextLong());
+        firstRecords = new RecordEncoder(config.labels()).first();
+        decoder = new MemberDecoder(self.address(), this::notifyListeners);
         swim =
                 new Swim(
                         self,
                         config,
                         WireVersions.CURRENT,
+                        RecordCodec.HINTS,
                         random,
                         transport,
-                        this::notifyListeners);
+                        decoder);
         driver = new ProtocolDriver(eventLoop, transport, swim, this::notifyListeners, owner);
     }
 
     public void start() {
-        driver.start();
+        driver.start(firstRecords);
     }
 
     /**
@@ -76,7 +86,7 @@ public final class Engine {
      */
     public void startAfter(List<Member> known, boolean hasLostEvents) {
         driver.command(now -> notifyListeners(listener -> reset(listener, known)));
-        driver.start();
+        driver.start(firstRecords);
         List<NodeId> peers =
                 known.stream()
                         .skip(1)
@@ -88,9 +98,12 @@ public final class Engine {
 
     private void reset(SwimListener listener, List<Member> known) {
         listener.rejoinChanged(true);
-        known.forEach(member -> listener.memberChanged(member, null));
+        if (listener instanceof MemberListener interested) {
+            known.forEach(member -> interested.memberChanged(member, null));
+        }
         known.stream().limit(1).forEach(old -> listener.generationChanged(old.id(), self));
         listener.isolationChanged(false);
+        listener.tcpFaultChanged(null);
         listener.localHealthChanged(0);
         listener.reachabilityChanged(true);
     }
@@ -100,6 +113,11 @@ public final class Engine {
      */
     public boolean command(Command command) {
         return driver.command(now -> command.run(swim, now));
+    }
+
+    /** Returns the decoder of this engine's members, which only the event loop may use. */
+    public MemberDecoder decoder() {
+        return decoder;
     }
 
     public EventLoopThread eventLoop() {

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.report.history;
 
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.model.NodeId;
 
 import org.slf4j.Logger;
@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /** Logs once why this node ignores an instance of a member. Event loop only. */
-public final class DroppedInstanceLogger implements SwimListener {
+public final class DroppedInstanceLogger implements MemberListener {
     /**
      * Maximum number of warnings about ignored instances. At the limit, nothing more is logged
      * until {@link #PAUSE} has passed.
@@ -37,7 +37,7 @@ public final class DroppedInstanceLogger implements SwimListener {
     }
 
     @Override
-    public void instanceDropped(NodeId owner, String reason) {
+    public void recordDropped(NodeId owner, String reason) {
         if (logged.size() == MAX_WARNINGS && clock.instant().isAfter(lastWarning.plus(PAUSE))) {
             logged.clear();
         }

@@ -5,7 +5,6 @@ import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.internal.report.EndedInstance.Cause;
 import io.gossipdiscovery.internal.report.Explanation.Status;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
-import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -38,7 +37,7 @@ final class EndedInstances {
      * service with the most records is dropped, so that a large rollout cannot evict the records of
      * other services.
      */
-    static final int MAX_INSTANCES = Message.Ended.MAX_INSTANCES;
+    static final int MAX_INSTANCES = 400;
 
     /**
      * If a node leaves within this time of deregistering an instance, the two events are treated as

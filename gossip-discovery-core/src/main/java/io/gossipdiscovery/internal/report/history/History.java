@@ -2,6 +2,7 @@ package io.gossipdiscovery.internal.report.history;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.internal.report.Explanation;
 import io.gossipdiscovery.internal.report.Explanation.Agreement;
@@ -12,7 +13,6 @@ import io.gossipdiscovery.internal.report.NodeActivity;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
@@ -38,7 +38,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** Bounded diagnostic history of a node: events, member histories and statistics. Thread-safe. */
-public final class History implements SwimListener {
+public final class History implements MemberListener {
     /** Maximum number of events. The oldest is dropped first. */
     private static final int MAX_EVENTS = 500;
 

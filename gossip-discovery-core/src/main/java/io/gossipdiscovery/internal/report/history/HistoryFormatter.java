@@ -6,12 +6,7 @@ import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import java.util.List;
 
 /** Formats probe results and failure reasons for a member's history. */
-public final class HistoryFormatter {
-    /**
-     * The history line that marks where a new process replaced an earlier one at the same address.
-     */
-    public static final String RESTARTED = "started, and replaced an earlier process";
-
+final class HistoryFormatter {
     private HistoryFormatter() {}
 
     static String of(Probe probe) {

@@ -73,7 +73,7 @@ final class MemberHistory {
         } else if (before != null) {
             steps.replaceAll(Step::ofEarlierProcess);
             lastReply = null;
-            addStep(Kind.RESTARTED, HistoryFormatter.RESTARTED);
+            addStep(Kind.RESTARTED, "started, and replaced an earlier process");
         } else if (after.status() != MemberStatus.ALIVE) {
             addStep(Kind.FOUND, "was " + after.status() + " when this node found it");
         }

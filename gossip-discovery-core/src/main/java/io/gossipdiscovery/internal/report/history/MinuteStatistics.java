@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.report.history;
 
-import io.gossipdiscovery.internal.report.Explanation.ReplyPath;
 import io.gossipdiscovery.internal.report.NodeActivity.Minute;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
+import io.gossipdiscovery.internal.swim.runtime.ProbeResult.ReplyPath;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

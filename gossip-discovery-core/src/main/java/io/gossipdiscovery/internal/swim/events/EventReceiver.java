@@ -7,10 +7,10 @@ import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
+import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.messaging.UserEvent;
-import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 
@@ -194,8 +194,8 @@ final class EventReceiver {
      * that this node got from it. Members with a lower number then know that they missed events.
      */
     void memberChanged(MemberChange change) {
-        Member before = change.before();
-        Member after = change.after();
+        MemberSnapshot before = change.before();
+        MemberSnapshot after = change.after();
         if (!change.isArrivalOrDeparture()) {
             return;
         }

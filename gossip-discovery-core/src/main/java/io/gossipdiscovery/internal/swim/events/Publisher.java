@@ -8,10 +8,10 @@ import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.MessageCodec;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.internal.swim.runtime.TokenBucket;
-import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 
 import java.util.LinkedHashMap;
@@ -175,8 +175,8 @@ public final class Publisher {
         if (events.latest() == 0) {
             return; // most nodes never publish, so they keep no state for each member
         }
-        Member before = change.before();
-        Member after = change.after();
+        MemberSnapshot before = change.before();
+        MemberSnapshot after = change.after();
         if (change.member() == members.self()) {
             if (before != null && after != null && !before.id().equals(after.id())) {
                 // This node has taken a new id, so members treat it as a new publisher. Drop the

@@ -1,12 +1,12 @@
 package io.gossipdiscovery.internal.swim.failuredetector;
 
-import io.gossipdiscovery.internal.report.Explanation.ReplyPath;
-import io.gossipdiscovery.internal.report.Explanation.TcpAnswer;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
+import io.gossipdiscovery.internal.swim.runtime.ProbeResult.ReplyPath;
+import io.gossipdiscovery.internal.swim.runtime.ProbeResult.TcpAnswer;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.model.MemberStatus;

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.swim.failuredetector;
 
 import io.gossipdiscovery.internal.config.ProbeConfig;
-import io.gossipdiscovery.internal.report.Explanation.TcpAnswer;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.Membership;
@@ -12,6 +11,7 @@ import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
+import io.gossipdiscovery.internal.swim.runtime.ProbeResult.TcpAnswer;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.model.Address;

@@ -5,15 +5,14 @@ import io.gossipdiscovery.internal.swim.membership.Membership;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
+import io.gossipdiscovery.internal.swim.runtime.TcpFault;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.model.ProblemKind;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -22,8 +21,8 @@ import java.util.concurrent.TimeUnit;
  * miss this fault, because they use UDP.
  *
  * <p>Each check sends a large ping by TCP and a normal ping by UDP. If several checks in a row get
- * only the UDP reply, this node reports the problem to the cluster. It keeps checking until the
- * member answers by TCP, dies or leaves.
+ * only the UDP reply, this node reports the fault. It keeps checking until the member answers by
+ * TCP, dies or leaves.
  *
  * <p>Checks start only after this node has sent a large TCP packet, or after a TCP ping has gone
  * unanswered. They therefore cause no traffic on a healthy, idle node.
@@ -33,10 +32,7 @@ final class TcpCheck {
     /** The time between two checks, which is also the time that a member has to answer. */
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /**
-     * After this many consecutive failed checks, this node reports {@link ProblemKind#TCP_BLOCKED}
-     * to the cluster.
-     */
+    /** After this many consecutive failed checks, this node reports a {@link TcpFault}. */
     private static final int FAILURES = 3;
 
     private final SwimContext context;
@@ -92,16 +88,16 @@ final class TcpCheck {
     private void countFailure(TrackedMember member) {
         if (member.contact().traffic(TransportKind.UDP).receivedNanos >= startedNanos
                 && ++failures == FAILURES) {
-            announce(Optional.of(describeFault(member)));
+            report(locateFault(member));
         }
     }
 
     /**
-     * Names the node that receives no data first. Either the ping or its reply was lost. If neither
-     * the member nor another machine has reached this node by TCP yet, it was probably the reply.
-     * Other nodes on this machine prove nothing, because they bypass its firewall.
+     * Finds out which node receives no data. Either the ping or its reply was lost. If neither the
+     * member nor another machine has reached this node by TCP yet, it was probably the reply. Other
+     * nodes on this machine prove nothing, because they bypass its firewall.
      */
-    private String describeFault(TrackedMember member) {
+    private TcpFault locateFault(TrackedMember member) {
         TrackedMember self = membership.members().self();
         String host = self.address().host();
         boolean isReached =
@@ -109,16 +105,9 @@ final class TcpCheck {
                         .filter(it -> it == member || !it.address().host().equals(host))
                         .map(it -> it.contact().traffic(TransportKind.TCP))
                         .anyMatch(it -> it.receivedNanos != Timers.NEVER);
-        return "%s does not receive TCP data from %s."
-                .formatted(nameOf(isReached ? member : self), nameOf(isReached ? self : member));
-    }
-
-    private static String nameOf(TrackedMember member) {
-        String address = member.address().toString();
-        return member.snapshot()
-                .firstInstance()
-                .map(it -> it.name() + " at " + address)
-                .orElse(address);
+        return isReached
+                ? new TcpFault(self.id(), member.id())
+                : new TcpFault(member.id(), self.id());
     }
 
     private @Nullable TrackedMember nextTarget() {
@@ -149,13 +138,13 @@ final class TcpCheck {
 
     private void end() {
         if (failures >= FAILURES) {
-            announce(Optional.empty());
+            report(null);
         }
         target = null;
         failures = 0;
     }
 
-    private void announce(Optional<String> detail) {
-        membership.localMember().setProblem(ProblemKind.TCP_BLOCKED, detail);
+    private void report(@Nullable TcpFault fault) {
+        context.listeners().notify(l -> l.tcpFaultChanged(fault));
     }
 }

@@ -7,14 +7,15 @@ import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
+import io.gossipdiscovery.internal.swim.message.MemberMetadata;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.RumorCodec;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
-import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.model.NodeMetadata;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
@@ -84,8 +85,9 @@ public final class Gossiper {
         }
         isUrgent |= isSelf && change.isRefutation();
         Rumor news =
-                change.cause() instanceof Rumor.Metadata metadata
-                        ? sender.fitUdp(onlyChanges(metadata, change))
+                change.cause() instanceof Rumor.MetadataVersion
+                                && change.member().metadata() != null
+                        ? sender.metadataForUdp(change.member(), versionBefore(change))
                         : change.cause();
         sender.queue().add(news);
         if (config.mode() != DisseminationMode.PULL) {
@@ -102,31 +104,23 @@ public final class Gossiper {
         }
     }
 
-    /**
-     * Replaces metadata that is too large for a UDP packet with a delta, which contains only the
-     * changes since the member's previous version. Returns the full metadata if it fits, or if no
-     * delta is available.
-     */
-    private Rumor.MetadataRumor onlyChanges(Rumor.Metadata metadata, MemberChange change) {
-        NodeMetadata before =
-                change.before() == null ? null : change.before().metadata().orElse(null);
-        boolean isLarge = metadata.content().length > sender.udpRoom();
-        return isLarge && before != null && change.member().metadata() != null
-                ? change.member().metadataRumorFrom(before.version())
-                : metadata;
+    private static long versionBefore(MemberChange change) {
+        MemberMetadata before = metadataBefore(change);
+        return before == null ? 0 : before.version();
+    }
+
+    private static @Nullable MemberMetadata metadataBefore(MemberChange change) {
+        return change.before() == null ? null : change.before().metadata();
     }
 
     /**
      * Returns whether the change is part of a member's startup: the member either appears for the
-     * first time or registers its first services.
+     * first time or announces its first records of use.
      */
-    private static boolean isArrival(MemberChange change) {
-        Member before = change.before();
-        return change.cause() instanceof Rumor.Metadata
-                ? before == null
-                        || before.instances().isEmpty()
-                                && before.held().isEmpty()
-                                && before.links().isEmpty()
+    private boolean isArrival(MemberChange change) {
+        MemberMetadata before = metadataBefore(change);
+        return change.cause() instanceof Rumor.MetadataVersion
+                ? before == null || context.hints().isStarting(before)
                 : change.cause() instanceof Rumor.Alive alive && alive.incarnation() == 1;
     }
 

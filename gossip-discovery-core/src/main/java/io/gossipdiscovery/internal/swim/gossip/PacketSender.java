@@ -97,11 +97,18 @@ public final class PacketSender {
         return config.packetBytes() - MAX_OVERHEAD_BYTES;
     }
 
-    /** Returns the metadata if it fits in a UDP packet, otherwise a rumor with only the version. */
-    public Rumor fitUdp(Rumor.MetadataRumor metadata) {
-        return RumorCodec.metadataBytes(metadata) <= udpRoom()
-                ? metadata
-                : new Rumor.MetadataVersion(metadata.about(), metadata.version());
+    /**
+     * Returns a member's metadata if it fits in a UDP packet. Otherwise returns the changes since
+     * the version {@code base} if those fit, and failing that, only the version.
+     */
+    public Rumor metadataForUdp(TrackedMember owner, long base) {
+        if (owner.metadataBytes() <= udpRoom()) {
+            return owner.metadataRumor();
+        }
+        Rumor.MetadataDelta delta = owner.deltaFrom(base);
+        return delta != null && delta.contentBytes() <= udpRoom()
+                ? delta
+                : new Rumor.MetadataVersion(owner.id(), owner.metadataVersion());
     }
 
     public Message.Ping ping(NodeId to, long sequence) {
@@ -391,7 +398,7 @@ public final class PacketSender {
     }
 
     private void addOwnMetadata(PacketWriter packet) {
-        packet.add(RumorCodec.encode(fitUdp(members.self().metadataRumor())));
+        packet.add(RumorCodec.encode(metadataForUdp(members.self(), 0)));
     }
 
     private PacketWriter writer(TransportKind transport) {

@@ -1,15 +1,14 @@
 package io.gossipdiscovery.internal.swim.membership;
 
+import io.gossipdiscovery.internal.swim.message.MemberMetadata;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
-import io.gossipdiscovery.model.NodeMetadata;
 
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Flags a member as flapping if it repeatedly fails and returns, and clears the flag once it has
@@ -39,13 +38,15 @@ final class FlapDetector {
     }
 
     /**
-     * Clears the flap history if the process at this address now runs entirely different services.
+     * Clears the flap history if the process at this address now runs entirely different
+     * applications.
      */
     void afterMetadataChange(TrackedMember member) {
         FlapHistory history = member.flapHistory;
         if (history != null) {
-            List<String> services = servicesOf(member);
-            if (!services.isEmpty() && Collections.disjoint(services, history.services())) {
+            List<String> applications = applicationsOf(member);
+            if (!applications.isEmpty()
+                    && Collections.disjoint(applications, history.applications())) {
                 clearFlapHistory(member);
             }
         }
@@ -68,28 +69,23 @@ final class FlapDetector {
         }
         FlapHistory before = member.flapHistory;
         int returns = before == null ? 1 : before.returns() + 1;
-        List<String> services = servicesOf(member);
-        if (services.isEmpty() && before != null) {
-            // The member's current services are unknown, so keep those recorded at its previous
+        List<String> applications = applicationsOf(member);
+        if (applications.isEmpty() && before != null) {
+            // The member's current applications are unknown, so keep those recorded at its previous
             // failure. They are needed to notice when a different application takes over the
             // address.
-            services = before.services();
+            applications = before.applications();
         }
         cancelFlapExpiry(member);
         Timers.Timer end =
                 context.timers()
                         .schedule(FlapHistory.STEADY_NANOS, () -> expireFlapHistory(member));
-        member.flapHistory = new FlapHistory(returns, limit, services, end);
+        member.flapHistory = new FlapHistory(returns, limit, applications, end);
     }
 
-    private static List<String> servicesOf(TrackedMember member) {
-        NodeMetadata metadata = member.metadata();
-        return metadata == null
-                ? List.of()
-                : metadata.instances().stream()
-                        .map(it -> it.service().toLowerCase(Locale.ROOT))
-                        .distinct()
-                        .toList();
+    private List<String> applicationsOf(TrackedMember member) {
+        MemberMetadata metadata = member.metadata();
+        return metadata == null ? List.of() : context.hints().applications(metadata);
     }
 
     private void expireFlapHistory(TrackedMember member) {

@@ -12,10 +12,10 @@ import java.util.concurrent.TimeUnit;
  * @param returns number of times it came back from DEAD or from a pause, or restarted without a
  *     graceful leave
  * @param limit the member is flapping once {@code returns} reaches this number
- * @param services the services that the member ran when it last failed
+ * @param applications the applications that the member ran when it last failed
  * @param end timer that clears the count; each return restarts it
  */
-record FlapHistory(int returns, int limit, List<String> services, Timers.Timer end) {
+record FlapHistory(int returns, int limit, List<String> applications, Timers.Timer end) {
     /**
      * How long a member must keep running after its last failure to count as stable again. Its
      * earlier failures are then forgotten.

@@ -1,33 +1,22 @@
 package io.gossipdiscovery.internal.swim.membership;
 
 import io.gossipdiscovery.internal.swim.message.DropReason;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
+import io.gossipdiscovery.internal.swim.message.MemberMetadata;
+import io.gossipdiscovery.internal.swim.message.MetadataRecord;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
+import io.gossipdiscovery.internal.swim.runtime.RecordHints;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.internal.swim.runtime.TokenBucket;
-import io.gossipdiscovery.model.HeldInstance;
-import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.model.NodeMetadata;
-import io.gossipdiscovery.model.NodeProblem;
-import io.gossipdiscovery.model.ProblemKind;
-import io.gossipdiscovery.model.SiteLink;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 
 /** Publishes this node's own status and metadata. Refutes wrong rumors about this node. */
 public final class LocalMember {
@@ -40,8 +29,7 @@ public final class LocalMember {
     static final int CHANGE_BURST = 4;
 
     /**
-     * Burst size of the rate limit for urgent metadata changes. A change is urgent if other
-     * applications must stop calling an instance.
+     * Burst size of the rate limit for {@linkplain RecordHints#isUrgent urgent} metadata changes.
      */
     static final int URGENT_CHANGE_BURST = 32;
 
@@ -60,7 +48,7 @@ public final class LocalMember {
     private long generationChangedNanos = Timers.NEVER;
 
     /** The metadata whose publication the rate limit is delaying, or null if none. */
-    private @Nullable NodeMetadata pending;
+    private @Nullable MemberMetadata pending;
 
     private final Timer pendingTimer = new Timer();
 
@@ -83,10 +71,9 @@ public final class LocalMember {
                         context.timers(), CHANGES_PER_SECOND, CHANGE_BURST, URGENT_CHANGE_BURST);
     }
 
-    /** Adds this node to its own list and gossips its metadata. */
-    public void start() {
-        NodeMetadata metadata = NodeMetadata.first(context.config().labels());
-        self.setMetadata(metadata, encode(metadata));
+    /** Adds this node to its own list and gossips its first records. */
+    public void start(List<MetadataRecord> records) {
+        store(new MemberMetadata(1, context.wireVersions(), records));
         members.add(self, self.statusRumor(context.now()), true);
         gossipMetadata();
     }
@@ -100,77 +87,36 @@ public final class LocalMember {
     }
 
     /**
-     * Replaces the service instances and links of this node. Changes are rate-limited: if they come
-     * too fast, sending is delayed and only the latest one is sent.
+     * Replaces the records of this node. Changes are rate-limited: if they come too fast, sending
+     * is delayed and only the latest one is sent.
      *
-     * @param held the instances that this node announces for other processes, sorted by {@link
-     *     HeldInstance#ORDER}. The caller must enforce their size limits
-     * @throws IllegalArgumentException if the node's own instances are too many or too large
+     * @throws IllegalArgumentException if the records are not {@linkplain MemberMetadata valid}
      */
-    public void setInstances(
-            List<Instance> instances, List<HeldInstance> held, List<SiteLink> links) {
-        change(instances, held, links, latest().problems());
-    }
-
-    /**
-     * Publishes a problem in this node's metadata, replacing any earlier problem of the same kind.
-     *
-     * @param detail a description of the problem, or empty to remove it
-     */
-    public void setProblem(ProblemKind kind, Optional<String> detail) {
-        NodeMetadata latest = latest();
-        List<NodeProblem> problems = new ArrayList<>(latest.problems());
-        problems.removeIf(it -> it.kind() == kind);
-        detail.ifPresent(it -> problems.add(new NodeProblem(kind, it)));
-        problems.sort(Comparator.comparing(NodeProblem::kind));
-        if (!problems.equals(latest.problems())) {
-            change(latest.instances(), latest.held(), latest.links(), problems);
-        }
-    }
-
-    /** Returns this node's metadata, including a change that the rate limit is delaying. */
-    private NodeMetadata latest() {
-        return pending == null ? metadata() : pending;
-    }
-
-    private void change(
-            List<Instance> instances,
-            List<HeldInstance> held,
-            List<SiteLink> links,
-            List<NodeProblem> problems) {
+    public void setRecords(List<MetadataRecord> records) {
         if (isLeaving()) {
             return;
         }
-        boolean hasSameRecords = metadata().held().equals(held) && metadata().links().equals(links);
-        if (metadata().instances().equals(instances)
-                && hasSameRecords
-                && metadata().problems().equals(problems)) {
+        MemberMetadata next = new MemberMetadata(1, context.wireVersions(), records);
+        List<MemberMetadata.Difference> changes = next.changesSince(metadata());
+        if (changes.isEmpty()) {
             pending = null;
             return;
         }
-        // Encode only to validate the size. This throws if the labels, instances and links are too
-        // large.
-        encode(new NodeMetadata(1, metadata().labels(), instances, List.of(), links));
-        boolean isUrgent =
-                mustStopCalls(metadata().instances(), instances)
-                        || mustStopCalls(listed(metadata().held()), listed(held))
-                        || hasNewWithdrawal(held);
+        boolean isUrgent = changes.stream().anyMatch(context.hints()::isUrgent);
         int allowedDebt = isUrgent ? URGENT_CHANGE_BURST - CHANGE_BURST : 0;
         long waitNanos = changeLimit.waitNanos(1 - allowedDebt);
-        if (!hasSameRecords) {
-            // Cap the delay if the change affects site links or instances that this node announces
-            // for other processes. All those processes share this node's rate limit. Without the
-            // cap, one process that changes constantly could exhaust the limit and hold up the
-            // updates of the others.
+        if (changes.stream().anyMatch(it -> context.hints().isForOthers(it.key().kind()))) {
+            // Without this cap on the delay, one process that changes constantly could exhaust the
+            // limit and hold up the updates of the others for which this node speaks.
             waitNanos = Math.min(waitNanos, Math.max(0, sentNanos + CHANGE_NANOS - context.now()));
         }
-        pending = new NodeMetadata(1, metadata().labels(), instances, held, links, problems);
+        pending = next;
         pendingTimer.cancel();
         if (waitNanos == 0) {
-            sendPendingInstances();
+            sendPending();
         } else {
             context.listeners().notify(l -> l.metadataThrottled());
-            context.timers().set(pendingTimer, waitNanos, this::sendPendingInstances);
+            context.timers().set(pendingTimer, waitNanos, this::sendPending);
         }
     }
 
@@ -250,8 +196,7 @@ public final class LocalMember {
      * overrides it by publishing a still higher version.
      */
     public void merge(Rumor.Metadata rumor) {
-        if (rumor.version() > self.metadataVersion()
-                || rumor.version() == self.metadataVersion() && !self.hasContent(rumor)) {
+        if (!self.knows(rumor)) {
             replaceForged(rumor.about(), rumor.version());
         }
     }
@@ -273,7 +218,7 @@ public final class LocalMember {
         }
         // The version is far from overflowing.
         if (version < WireFormat.MAX_COUNTER / 2) {
-            write(withVersion(metadata(), version + 1));
+            write(metadata().withVersion(version + 1));
         } else {
             startGeneration(self.id.generation());
         }
@@ -334,7 +279,7 @@ public final class LocalMember {
         NodeId before = self.id;
         long step = 1 + context.random().nextInt(MAX_GENERATION_STEP - 1);
         NodeId after = new NodeId(before.address(), above + step);
-        NodeMetadata metadata = withVersion(metadata(), 1);
+        MemberMetadata metadata = metadata().withVersion(1);
         members.update(
                 self,
                 new Rumor.Alive(after, 1),
@@ -343,15 +288,15 @@ public final class LocalMember {
                     self.id = after;
                     self.incarnation = 1;
                     deadIncarnation = -1;
-                    self.setMetadata(metadata, encode(metadata));
+                    store(metadata);
                 });
         context.listeners().notify(l -> l.generationChanged(before, after));
         gossipMetadata();
     }
 
-    private void sendPendingInstances() {
+    private void sendPending() {
         if (pending != null && !isLeaving()) {
-            NodeMetadata next = withVersion(pending, self.metadataVersion() + 1);
+            MemberMetadata next = pending.withVersion(self.metadataVersion() + 1);
             pending = null;
             changeLimit.spend(1);
             sentNanos = context.now();
@@ -359,57 +304,21 @@ public final class LocalMember {
         }
     }
 
-    private static NodeMetadata withVersion(NodeMetadata metadata, long version) {
-        return new NodeMetadata(
-                version,
-                metadata.labels(),
-                metadata.instances(),
-                metadata.held(),
-                metadata.links(),
-                metadata.problems());
+    private void write(MemberMetadata next) {
+        Rumor cause = new Rumor.MetadataVersion(self.id, next.version());
+        members.update(self, cause, true, () -> store(next));
     }
 
-    private boolean hasNewWithdrawal(List<HeldInstance> held) {
-        Set<HeldInstance> sent =
-                Set.copyOf(metadata().held().stream().filter(HeldInstance::isWithdrawn).toList());
-        return held.stream().anyMatch(it -> it.isWithdrawn() && !sent.contains(it));
-    }
-
-    private static List<Instance> listed(List<HeldInstance> held) {
-        return held.stream().filter(it -> !it.isWithdrawn()).map(HeldInstance::instance).toList();
-    }
-
-    private void write(NodeMetadata next) {
-        byte[] encoded = encode(next);
-        members.update(
-                self,
-                new Rumor.Metadata(self.id, next.version(), encoded),
-                true,
-                () -> self.setMetadata(next, encoded));
-    }
-
-    private byte[] encode(NodeMetadata metadata) {
-        return MetadataCodec.encode(metadata, context.wireVersions());
+    private void store(MemberMetadata next) {
+        self.setMetadata(next, MetadataLimit.heapBytes(self, next, context.hints()));
     }
 
     private void gossipMetadata() {
-        members.update(self, self.metadataRumor(), true, () -> {});
+        Rumor cause = new Rumor.MetadataVersion(self.id, self.metadataVersion());
+        members.update(self, cause, true, () -> {});
     }
 
-    private NodeMetadata metadata() {
+    private MemberMetadata metadata() {
         return Objects.requireNonNull(self.metadata(), "the node has not started");
-    }
-
-    /**
-     * Returns whether other nodes must stop calling an instance, because it was UP and is now
-     * removed or has another status. Such a change is urgent, so a more generous rate limit applies
-     * to it.
-     */
-    private static boolean mustStopCalls(List<Instance> before, List<Instance> after) {
-        Map<Instance.Key, InstanceStatus> next = new HashMap<>();
-        after.forEach(instance -> next.put(instance.key(), instance.status()));
-        return before.stream()
-                .filter(instance -> instance.status() == InstanceStatus.UP)
-                .anyMatch(instance -> next.get(instance.key()) != InstanceStatus.UP);
     }
 }

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.swim.membership;
 
 import io.gossipdiscovery.internal.swim.message.Rumor;
-import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
 
 import org.jspecify.annotations.Nullable;
 
@@ -11,13 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param member the member's current state, which may be newer than {@code after}
  * @param before null if the member was unknown
  * @param after null if the member was forgotten
- * @param cause the rumor that brought the change, or null if there was none
+ * @param cause the rumor that brought the change, or null if there was none. For a change of the
+ *     metadata, it is a {@link Rumor.MetadataVersion}
  * @param mustGossip whether to gossip the cause
  */
 public record MemberChange(
         TrackedMember member,
-        @Nullable Member before,
-        @Nullable Member after,
+        @Nullable MemberSnapshot before,
+        @Nullable MemberSnapshot after,
         @Nullable Rumor cause,
         boolean mustGossip) {
 

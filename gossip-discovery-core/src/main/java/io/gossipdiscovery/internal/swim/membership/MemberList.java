@@ -1,9 +1,9 @@
 package io.gossipdiscovery.internal.swim.membership;
 
 import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 
@@ -39,12 +39,6 @@ public final class MemberList {
     private final TrackedMember self;
     private long viewHash;
 
-    /**
-     * Immutable copies of all members, cached for {@link #snapshots()}. An entry is replaced when
-     * its member changes. The list is cleared when a member is removed.
-     */
-    private final List<Member> snapshots = new ArrayList<>();
-
     /** Creates an empty list. {@link LocalMember#start} adds this node. */
     public MemberList(SwimContext context, NodeId self) {
         this.former = new FormerMembers(context);
@@ -71,19 +65,6 @@ public final class MemberList {
     /** All members, this node first, then in the order in which they became known. */
     public Collection<TrackedMember> all() {
         return Collections.unmodifiableCollection(byAddress.values());
-    }
-
-    /** Returns an immutable copy of {@link #all}. */
-    public List<Member> snapshots() {
-        if (snapshots.isEmpty()) {
-            byAddress.values().forEach(this::addSnapshot);
-        }
-        return Collections.unmodifiableList(new ArrayList<>(snapshots));
-    }
-
-    private void addSnapshot(TrackedMember member) {
-        member.snapshotIndex = snapshots.size();
-        snapshots.add(member.snapshot());
     }
 
     /** All ALIVE and SUSPECT members except this node, in no particular order. */
@@ -142,11 +123,7 @@ public final class MemberList {
     }
 
     void add(TrackedMember member, Rumor cause, boolean mustGossip) {
-        if (byAddress.put(member.address(), member) != null) {
-            snapshots.clear();
-        } else if (!snapshots.isEmpty()) {
-            addSnapshot(member);
-        }
+        byAddress.put(member.address(), member);
         former.remove(member.address());
         viewHash += member.hash();
         updateLive(member);
@@ -161,16 +138,13 @@ public final class MemberList {
      * @param change the code that modifies {@code member}
      */
     void update(TrackedMember member, @Nullable Rumor cause, boolean mustGossip, Runnable change) {
-        Member before = member.snapshot();
+        MemberSnapshot before = member.snapshot();
         viewHash -= member.hash();
         change.run();
         member.snapshot = null;
-        if (!snapshots.isEmpty()) {
-            snapshots.set(member.snapshotIndex, member.snapshot());
-        }
         viewHash += member.hash();
         updateLive(member);
-        if (before.metadata().isEmpty() && member.metadata() != null) {
+        if (before.metadata() == null && member.metadata() != null) {
             join.memberArrived();
         }
         changes.add(new MemberChange(member, before, member.snapshot(), cause, mustGossip));
@@ -182,7 +156,6 @@ public final class MemberList {
         }
         viewHash -= member.hash();
         removeLive(member);
-        snapshots.clear();
         if (member.status() != MemberStatus.LEFT) {
             former.add(member.id());
         }

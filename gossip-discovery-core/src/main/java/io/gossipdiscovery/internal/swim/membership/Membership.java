@@ -3,12 +3,12 @@ package io.gossipdiscovery.internal.swim.membership;
 import io.gossipdiscovery.internal.config.SyncConfig;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
+import io.gossipdiscovery.internal.swim.message.MemberMetadata;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.model.NodeMetadata;
 
 import org.jspecify.annotations.Nullable;
 
@@ -138,34 +138,38 @@ public final class Membership {
             return;
         }
         TrackedMember known = members.get(rumor.about().address());
-        if (known != null && !known.isReplacedBy(rumor)) {
+        if (known != null && known.knows(rumor)) {
             return;
         }
-        NodeMetadata metadata =
-                ReceivedMetadata.read(
-                        rumor, known, members.self().address(), reason -> drop(rumor, reason));
+        MemberMetadata metadata = MemberMetadata.read(rumor);
         if (metadata == null) {
             reject(rumor, DropReason.MALFORMED);
             return;
         }
         TrackedMember member = findOrAdd(rumor.about());
-        if (member == null) {
-            return;
+        if (member != null && member.isReplacedBy(metadata)) {
+            store(member, metadata, mustGossip);
         }
+    }
+
+    private void store(TrackedMember member, MemberMetadata metadata, boolean mustGossip) {
         lastChangeNanos = context.now();
-        int countedBytes = MetadataLimit.countedBytes(metadata, rumor.content().length);
-        if (metadataLimit.hasRoom(member, countedBytes)) {
+        Rumor cause = new Rumor.MetadataVersion(member.id, metadata.version());
+        int heapBytes = MetadataLimit.heapBytes(member, metadata, context.hints());
+        if (metadataLimit.hasRoom(member, heapBytes)) {
             members.update(
                     member,
-                    rumor,
+                    cause,
                     mustGossip,
                     () -> {
-                        member.setMetadata(metadata, rumor.content());
+                        member.setMetadata(metadata, heapBytes);
                         flapDetector.afterMetadataChange(member);
                     });
         } else {
-            reject(rumor, DropReason.METADATA_LIMIT);
-            metadataLimit.refuse(member, MetadataLimit.Refused.of(rumor, countedBytes));
+            reject(cause, DropReason.METADATA_LIMIT);
+            metadataLimit.refuse(
+                    member,
+                    new MetadataLimit.Refused(metadata.version(), metadata.hash(), heapBytes));
         }
     }
 
@@ -175,12 +179,14 @@ public final class Membership {
      */
     public void merge(Rumor.MetadataDelta delta, boolean mustGossip) {
         TrackedMember member = members.get(delta.about().address());
-        if (isAboutSelf(delta)) {
+        if (delta.version() > WireFormat.MAX_COUNTER) {
+            reject(delta, DropReason.COUNTER_TOO_HIGH);
+        } else if (isAboutSelf(delta)) {
             localMember.merge(new Rumor.MetadataVersion(delta.about(), delta.version()));
         } else if (member != null && member.id.equals(delta.about())) {
-            Rumor.Metadata whole = member.apply(delta);
-            if (whole != null) {
-                merge(whole, mustGossip);
+            MemberMetadata metadata = member.apply(delta);
+            if (metadata != null) {
+                store(member, metadata, mustGossip);
             }
         }
     }
@@ -376,11 +382,6 @@ public final class Membership {
         members.remove(member); // must run before endStatus, so that listeners get the last status
         endStatus(member);
         flapDetector.cancelFlapExpiry(member);
-    }
-
-    private void drop(Rumor.Metadata rumor, String reason) {
-        reject(rumor, DropReason.INVALID_INSTANCE);
-        context.listeners().notify(l -> l.instanceDropped(rumor.about(), reason));
     }
 
     private void reject(Rumor rumor, DropReason reason) {

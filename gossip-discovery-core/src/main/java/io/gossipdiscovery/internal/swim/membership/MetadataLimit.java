@@ -1,12 +1,12 @@
 package io.gossipdiscovery.internal.swim.membership;
 
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
-import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.MemberMetadata;
+import io.gossipdiscovery.internal.swim.message.MetadataRecord;
+import io.gossipdiscovery.internal.swim.runtime.RecordHints;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
-import io.gossipdiscovery.model.HeldInstance;
-import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.NodeMetadata;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the total memory used by members' metadata. Small metadata is always stored, so that a few
@@ -22,30 +22,14 @@ final class MetadataLimit {
      */
     static final long MAX_BYTES = 64L << 20;
 
-    /**
-     * Used to estimate the memory that metadata needs. Each byte of text takes one heap byte in its
-     * encoded form and up to two more in the decoded String.
-     */
-    private static final int BYTES_PER_TEXT_BYTE = 3;
-
-    /** Estimated heap bytes per label or metadata entry, excluding its text. */
-    private static final int ENTRY_BYTES = 150;
-
-    /**
-     * Estimated heap bytes per service instance, link or problem, excluding its strings and
-     * metadata.
-     */
-    private static final int INSTANCE_BYTES = 750;
+    /** Estimated heap bytes that the protocol needs for a record, excluding the record's bytes. */
+    private static final int RECORD_BYTES = 100;
 
     /** Interval between checks whether metadata rejected for lack of memory now fits. */
     private static final long RETRY_NANOS = 60_000_000_000L;
 
     /** Version, hash and size of metadata that was discarded because of the memory limit. */
-    record Refused(long version, long hash, int countedBytes) {
-        static Refused of(Rumor.Metadata rumor, int countedBytes) {
-            return new Refused(rumor.version(), MetadataCodec.hash(rumor.content()), countedBytes);
-        }
-    }
+    record Refused(long version, long hash, int heapBytes) {}
 
     private final SwimContext context;
     private final MemberList members;
@@ -57,52 +41,47 @@ final class MetadataLimit {
     }
 
     /**
-     * Returns how many bytes a member's metadata counts against the memory limit. This is its
-     * estimated heap size, or 0 if that is at most {@link #SMALL_BYTES}, because small metadata is
-     * always stored.
-     *
-     * @param encodedBytes size of the metadata as sent in a packet
+     * Estimates the heap bytes that a member's next metadata needs, by correcting the estimate for
+     * its current metadata.
      */
-    static int countedBytes(NodeMetadata metadata, int encodedBytes) {
-        int entries = metadata.labels().size();
-        for (Instance instance : metadata.instances()) {
-            entries += instance.metadata().size();
+    static int heapBytes(TrackedMember member, MemberMetadata next, RecordHints hints) {
+        int bytes = member.heapBytes();
+        for (MemberMetadata.Difference change : next.changesSince(member.metadata())) {
+            bytes += heapBytes(change.after(), hints) - heapBytes(change.before(), hints);
         }
-        for (HeldInstance held : metadata.held()) {
-            entries += held.instance().metadata().size();
-        }
-        int bytes =
-                BYTES_PER_TEXT_BYTE * encodedBytes
-                        + ENTRY_BYTES * entries
-                        + INSTANCE_BYTES
-                                * (metadata.instances().size()
-                                        + metadata.held().size()
-                                        + metadata.links().size()
-                                        + metadata.problems().size());
-        return bytes <= SMALL_BYTES ? 0 : bytes;
+        return bytes;
+    }
+
+    private static int heapBytes(@Nullable MetadataRecord record, RecordHints hints) {
+        return record == null ? 0 : RECORD_BYTES + record.size() + hints.decodedBytes(record);
+    }
+
+    /** Returns how much of the limit a member's metadata uses. Small metadata uses none. */
+    private static int counted(int heapBytes) {
+        return heapBytes <= SMALL_BYTES ? 0 : heapBytes;
     }
 
     /**
      * Returns whether metadata of this size can replace the member's current metadata. If memory is
      * short, first frees the large metadata of DEAD and LEFT members.
      */
-    boolean hasRoom(TrackedMember member, int countedBytes) {
-        if (fits(member, countedBytes)) {
+    boolean hasRoom(TrackedMember member, int heapBytes) {
+        if (fits(member, heapBytes)) {
             return true;
         }
         dropMetadataOfDeadMembers();
-        return fits(member, countedBytes);
+        return fits(member, heapBytes);
     }
 
-    private boolean fits(TrackedMember member, int countedBytes) {
-        int moreBytes = countedBytes - member.countedMetadataBytes();
+    private boolean fits(TrackedMember member, int heapBytes) {
+        int moreBytes = counted(heapBytes) - counted(member.heapBytes());
         return moreBytes <= 0 || moreBytes <= freeBytes();
     }
 
     private long freeBytes() {
         long free = MAX_BYTES;
         for (TrackedMember member : members.all()) {
-            free -= member.countedMetadataBytes();
+            free -= counted(member.heapBytes());
         }
         return free;
     }
@@ -113,7 +92,7 @@ final class MetadataLimit {
      */
     private void dropMetadataOfDeadMembers() {
         for (TrackedMember member : members.all()) {
-            if (!member.isLive() && member.countedMetadataBytes() > 0) {
+            if (!member.isLive() && counted(member.heapBytes()) > 0) {
                 members.update(member, null, false, member::dropMetadata);
             }
         }
@@ -143,8 +122,8 @@ final class MetadataLimit {
         long free = freeBytes();
         for (TrackedMember member : members.all()) {
             Refused refused = member.refused;
-            if (refused != null && refused.countedBytes() <= free) {
-                free -= refused.countedBytes();
+            if (refused != null && refused.heapBytes() <= free) {
+                free -= refused.heapBytes();
                 members.update(member, null, false, () -> member.refused = null);
             } else if (refused != null) {
                 retryLater();

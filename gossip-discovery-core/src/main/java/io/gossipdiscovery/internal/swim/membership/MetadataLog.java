@@ -1,22 +1,26 @@
 package io.gossipdiscovery.internal.swim.membership;
 
-import io.gossipdiscovery.internal.swim.message.MetadataCodec.Parts;
+import io.gossipdiscovery.internal.swim.message.MemberMetadata;
 import io.gossipdiscovery.internal.swim.message.RecordKey;
 import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Objects;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Remembers which parts of one member's metadata have changed lately. With it, this node can send a
- * delta instead of the full metadata.
+ * Remembers which of one member's records have changed lately. With it, this node can send a delta
+ * instead of the full metadata.
  */
 final class MetadataLog {
+    /** Metadata of at most this many bytes has no log, because a delta would save too little. */
+    static final int SMALL_BYTES = 256;
+
     /**
      * Maximum number of metadata changes in the log. A node that is further behind gets the full
      * metadata.
@@ -24,8 +28,8 @@ final class MetadataLog {
     static final int MAX_STEPS = 64;
 
     /**
-     * Maximum number of {@link RecordKey}s in all logged changes together. Each key names one
-     * changed instance, site link or problem. Above the limit, the oldest changes are dropped.
+     * Maximum number of keys in all logged changes together. Above the limit, the oldest changes
+     * are dropped.
      */
     static final int MAX_KEYS = 1024;
 
@@ -33,11 +37,9 @@ final class MetadataLog {
      * One logged change of a member's metadata.
      *
      * @param base the metadata version before the change
-     * @param isHeadChanged whether the member's labels or own instances have changed
-     * @param keys the keys of the other metadata entries that were added, changed or removed. Each
-     *     entry is an instance announced for another process, a site link or a problem
+     * @param keys the records that were added, changed or removed
      */
-    private record Step(long base, boolean isHeadChanged, Set<RecordKey> keys) {}
+    private record Step(long base, List<RecordKey> keys) {}
 
     /** The logged changes, newest first. */
     private final Deque<Step> steps = new ArrayDeque<>();
@@ -47,10 +49,9 @@ final class MetadataLog {
      */
     private Rumor.@Nullable MetadataDelta lastDelta;
 
-    void add(Rumor.Metadata before, byte[] after) {
-        Parts was = parts(before.content());
-        Parts is = parts(after);
-        steps.addFirst(new Step(before.version(), !is.hasHeadOf(was), is.changedSince(was)));
+    void add(long base, List<MemberMetadata.Difference> changes) {
+        steps.addFirst(
+                new Step(base, changes.stream().map(MemberMetadata.Difference::key).toList()));
         while (steps.size() > MAX_STEPS
                 || steps.stream().mapToInt(step -> step.keys.size()).sum() > MAX_KEYS) {
             steps.removeLast();
@@ -62,24 +63,18 @@ final class MetadataLog {
      * Returns the metadata changes from version {@code base} to {@code latest}, or null if the log
      * does not reach back that far.
      */
-    Rumor.@Nullable MetadataDelta deltaFrom(long base, Rumor.Metadata latest) {
+    Rumor.@Nullable MetadataDelta deltaFrom(long base, NodeId owner, MemberMetadata latest) {
         if (lastDelta != null && lastDelta.base() == base) {
             return lastDelta;
         }
         Set<RecordKey> keys = new TreeSet<>();
-        boolean isHeadChanged = false;
         for (Step step : steps) {
             keys.addAll(step.keys);
-            isHeadChanged |= step.isHeadChanged;
             if (step.base <= base) {
-                lastDelta = parts(latest.content()).delta(latest, step.base, isHeadChanged, keys);
+                lastDelta = latest.toDelta(owner, step.base, keys);
                 return lastDelta;
             }
         }
         return null;
-    }
-
-    static Parts parts(byte[] accepted) {
-        return Objects.requireNonNull(Parts.of(accepted), "stored metadata is valid");
     }
 }

@@ -1,7 +1,12 @@
 package io.gossipdiscovery.internal.swim.membership;
 
 import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
 
 /**
  * What this node has observed itself when exchanging packets with a member, such as the time of the
@@ -51,6 +56,15 @@ public final class PeerObservations {
 
         /** When a packet of the member last arrived. */
         public long receivedNanos = Timers.NEVER;
+
+        MemberTraffic.Ages ages(long nowNanos) {
+            return new MemberTraffic.Ages(
+                    age(unansweredNanos, nowNanos), age(receivedNanos, nowNanos));
+        }
+
+        private static @Nullable Duration age(long nanos, long nowNanos) {
+            return nanos == Timers.NEVER ? null : Duration.ofNanos(nowNanos - nanos);
+        }
     }
 
     public Traffic traffic(TransportKind transport) {

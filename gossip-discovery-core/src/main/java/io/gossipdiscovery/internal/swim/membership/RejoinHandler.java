@@ -2,12 +2,12 @@ package io.gossipdiscovery.internal.swim.membership;
 
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 
 import org.jspecify.annotations.Nullable;
@@ -145,7 +145,7 @@ public final class RejoinHandler {
      * node was on the minority side.
      */
     public void memberChanged(MemberChange change) {
-        Member after = change.after();
+        MemberSnapshot after = change.after();
         Address address = change.member().address();
         if (change.member() == members.self()) {
             return;

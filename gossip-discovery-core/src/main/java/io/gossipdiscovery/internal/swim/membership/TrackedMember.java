@@ -1,22 +1,22 @@
 package io.gossipdiscovery.internal.swim.membership;
 
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
+import io.gossipdiscovery.internal.swim.message.MemberMetadata;
 import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
+import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
+import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.model.NodeMetadata;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
 import java.util.Objects;
-import java.util.Optional;
 
 /**
  * What this node knows about one member. Only this package changes its status, metadata and id,
@@ -52,26 +52,20 @@ public final class TrackedMember {
     /** Index in {@link MemberList#live}, or -1 if the member is not in that list. */
     int liveIndex = -1;
 
-    /**
-     * Position of this member's immutable copy in {@link MemberList#snapshots}. When the member
-     * changes, only that entry has to be replaced.
-     */
-    int snapshotIndex;
-
     /** Version and size of the latest metadata if the memory limit rejected it, else null. */
     MetadataLimit.@Nullable Refused refused;
 
     /** Cached result of {@link #snapshot}, or null after a change. */
-    @Nullable Member snapshot;
+    @Nullable MemberSnapshot snapshot;
 
-    private @Nullable NodeMetadata metadata;
-    private byte[] encodedMetadata = {};
-    private long encodedMetadataHash;
-    private int countedMetadataBytes;
+    private @Nullable MemberMetadata metadata;
+
+    /** The estimated memory that the metadata needs, in its encoded and its decoded form. */
+    private int heapBytes;
 
     /**
-     * The recent changes to the member's metadata, from which deltas are built. Null unless the
-     * member announces instances for other processes or links to other sites.
+     * The recent changes to the member's metadata, from which deltas are built. Null if the
+     * metadata is small.
      */
     private @Nullable MetadataLog log;
 
@@ -136,8 +130,8 @@ public final class TrackedMember {
         return contact;
     }
 
-    /** Returns the member's labels and instances, or null if they have not arrived yet. */
-    public @Nullable NodeMetadata metadata() {
+    /** Returns the member's records, or null if they have not arrived yet. */
+    public @Nullable MemberMetadata metadata() {
         return metadata;
     }
 
@@ -153,26 +147,26 @@ public final class TrackedMember {
     }
 
     /**
-     * Returns whether the rumor's metadata should replace the copy that this node has. Normally the
-     * newer version wins.
+     * Returns whether metadata that this node does not {@linkplain #knows know} should replace its
+     * copy. Normally the newer version wins.
      *
      * <p>If the versions are equal but the contents differ, one copy is forged. The higher hash
      * then wins, so that all nodes choose the same copy. If that is the forgery, it reaches the
      * member itself, which overrides it with a new version.
      */
-    boolean isReplacedBy(Rumor.Metadata rumor) {
-        if (rumor.about().generation() != id.generation()) {
-            return rumor.about().generation() > id.generation();
-        }
-        if (rumor.version() != metadataVersion()) {
-            return rumor.version() > metadataVersion();
-        }
-        return !hasContent(rumor) && MetadataCodec.hash(rumor.content()) > metadataHash();
+    boolean isReplacedBy(MemberMetadata other) {
+        return other.version() > metadataVersion() || other.hash() > metadataHash();
     }
 
-    /** Returns whether the rumor has the same bytes as {@link #metadata}. */
-    boolean hasContent(Rumor.Metadata rumor) {
-        return Arrays.equals(rumor.content(), encodedMetadata);
+    /** Returns whether the rumor is older than what this node has, or an exact copy of it. */
+    boolean knows(Rumor.Metadata rumor) {
+        if (rumor.about().generation() != id.generation()) {
+            return rumor.about().generation() < id.generation();
+        }
+        return rumor.version() < metadataVersion()
+                || rumor.version() == metadataVersion()
+                        && metadata != null
+                        && Arrays.equals(rumor.content(), metadataRumor().content());
     }
 
     /**
@@ -180,7 +174,10 @@ public final class TrackedMember {
      * rejected it, or 0 if none has arrived.
      */
     private long metadataHash() {
-        return refused != null ? refused.hash() : encodedMetadataHash;
+        if (refused != null) {
+            return refused.hash();
+        }
+        return metadata == null ? 0 : metadata.hash();
     }
 
     /**
@@ -188,26 +185,21 @@ public final class TrackedMember {
      * metadata.
      */
     public @Nullable WireVersions wireVersions() {
-        return metadata == null ? null : MetadataCodec.wireVersions(encodedMetadata);
+        return metadata == null ? null : metadata.wireVersions();
     }
 
     /** Size of the encoded metadata. */
     public int metadataBytes() {
-        return encodedMetadata.length;
+        return metadata == null ? 0 : metadata.size();
     }
 
-    /**
-     * Returns the estimated heap bytes of this member's metadata, or 0 if the metadata is small
-     * enough to be exempt from {@link MetadataLimit#MAX_BYTES}.
-     */
-    int countedMetadataBytes() {
-        return countedMetadataBytes;
+    int heapBytes() {
+        return heapBytes;
     }
 
-    /** Returns the metadata as a rumor, in its original encoding. Throws if there is none. */
+    /** Returns the full metadata as a rumor. Throws if there is none. */
     public Rumor.Metadata metadataRumor() {
-        long version = Objects.requireNonNull(metadata, "no metadata").version();
-        return new Rumor.Metadata(id, version, encodedMetadata);
+        return Objects.requireNonNull(metadata, "no metadata").toRumor(id);
     }
 
     /**
@@ -218,9 +210,17 @@ public final class TrackedMember {
      * @param base the version that the peer has, or 0 for none
      */
     public Rumor.MetadataRumor metadataRumorFrom(long base) {
-        Rumor.Metadata whole = metadataRumor();
-        Rumor.MetadataDelta delta = log == null ? null : log.deltaFrom(base, whole);
-        return delta != null && delta.contentBytes() < encodedMetadata.length / 2 ? delta : whole;
+        return Objects.requireNonNullElseGet(deltaFrom(base), this::metadataRumor);
+    }
+
+    /**
+     * Returns the changes since a version, or null if they are unknown or not much smaller than the
+     * full metadata.
+     */
+    public Rumor.@Nullable MetadataDelta deltaFrom(long base) {
+        Rumor.MetadataDelta delta =
+                log == null || metadata == null ? null : log.deltaFrom(base, id, metadata);
+        return delta != null && delta.contentBytes() < metadataBytes() / 2 ? delta : null;
     }
 
     /**
@@ -228,7 +228,7 @@ public final class TrackedMember {
      * only the changes since then. Returns 0 if this node must request the full metadata instead.
      */
     public long deltaBase() {
-        return metadata == null || !metadata.speaksForOthers() || needsWholeMetadata
+        return metadata == null || metadata.size() <= MetadataLog.SMALL_BYTES || needsWholeMetadata
                 ? 0
                 : metadata.version();
     }
@@ -237,13 +237,15 @@ public final class TrackedMember {
      * Applies a delta and returns the resulting metadata, or null if the delta is outdated or does
      * not match the local copy.
      */
-    Rumor.@Nullable Metadata apply(Rumor.MetadataDelta delta) {
-        if (deltaBase() < Math.max(1, delta.base()) || delta.version() <= metadataVersion()) {
+    @Nullable MemberMetadata apply(Rumor.MetadataDelta delta) {
+        if (metadata == null
+                || deltaBase() < Math.max(1, delta.base())
+                || delta.version() <= metadataVersion()) {
             return null;
         }
-        byte[] content = MetadataLog.parts(encodedMetadata).apply(delta);
-        needsWholeMetadata = content == null;
-        return content == null ? null : new Rumor.Metadata(id, delta.version(), content);
+        MemberMetadata result = metadata.apply(delta);
+        needsWholeMetadata = result == null;
+        return result;
     }
 
     /** Returns the member's current status as a rumor. */
@@ -270,21 +272,29 @@ public final class TrackedMember {
                 : new Rumor.Alive(id, incarnation);
     }
 
-    public Member snapshot() {
+    public MemberSnapshot snapshot() {
         if (snapshot == null) {
             boolean isFlapping = flapHistory != null && flapHistory.isFlapping();
             snapshot =
-                    new Member(
+                    new MemberSnapshot(
                             id,
                             status,
                             incarnation,
-                            Optional.ofNullable(metadata),
+                            metadata,
                             isFlapping,
                             suspicion != null && suspicion.isCredible,
                             death != null
                                     && death.evidence() != FailureEvidence.CONNECTION_REFUSED);
         }
         return snapshot;
+    }
+
+    /** Returns how long ago this node last exchanged packets with the member. */
+    public MemberTraffic traffic(long nowNanos) {
+        return new MemberTraffic(
+                id,
+                contact().traffic(TransportKind.UDP).ages(nowNanos),
+                contact().traffic(TransportKind.TCP).ages(nowNanos));
     }
 
     /**
@@ -314,19 +324,18 @@ public final class TrackedMember {
         return WireFormat.mix(hash ^ metadataHash());
     }
 
-    void setMetadata(NodeMetadata metadata, byte[] encoded) {
-        NodeMetadata before = this.metadata;
-        if (before == null || !before.speaksForOthers() || before.version() >= metadata.version()) {
+    void setMetadata(MemberMetadata next, int heapBytes) {
+        if (metadata == null
+                || metadata.size() <= MetadataLog.SMALL_BYTES
+                || metadata.version() >= next.version()) {
             log = null;
         } else {
             log = log != null ? log : new MetadataLog();
-            log.add(metadataRumor(), encoded);
+            log.add(metadata.version(), next.changesSince(metadata));
         }
         this.needsWholeMetadata = false;
-        this.metadata = metadata;
-        this.encodedMetadata = encoded;
-        this.encodedMetadataHash = MetadataCodec.hash(encoded);
-        this.countedMetadataBytes = MetadataLimit.countedBytes(metadata, encoded.length);
+        this.metadata = next;
+        this.heapBytes = heapBytes;
         this.refused = null;
     }
 
@@ -340,9 +349,7 @@ public final class TrackedMember {
     void dropMetadata() {
         metadata = null;
         log = null;
-        encodedMetadata = new byte[0];
-        encodedMetadataHash = 0;
-        countedMetadataBytes = 0;
+        heapBytes = 0;
         refused = null;
     }
 }

@@ -35,12 +35,12 @@ import java.util.zip.CRC32C;
  * <p>Reading checks each length and throws {@link InvalidPacketException}. Writing throws {@link
  * java.nio.BufferOverflowException} if the buffer is too small.
  */
-final class Codec {
+public final class Codec {
     /**
      * A placeholder argument for reading a node id or an address, since arguments are ignored when
      * reading.
      */
-    static final NodeId ANY_NODE = new NodeId(Address.v4(1, 1), 1);
+    public static final NodeId ANY_NODE = new NodeId(Address.v4(1, 1), 1);
 
     /** Size of the buffer that {@link #toBytes} tries first. Most values fit it. */
     private static final int SMALL_BYTES = 1024;
@@ -53,7 +53,7 @@ final class Codec {
         this.isReading = isReading;
     }
 
-    static Codec reader(ByteBuffer in) {
+    public static Codec reader(ByteBuffer in) {
         return new Codec(in, true);
     }
 
@@ -62,35 +62,25 @@ final class Codec {
     }
 
     /**
-     * Returns the bytes that a function writes.
+     * Returns the bytes that a function writes. The function may be called several times.
      *
      * @throws BufferOverflowException if it writes more than {@code maxBytes}
      */
-    static byte[] toBytes(int maxBytes, Consumer<Codec> fields) {
-        ByteBuffer out = ByteBuffer.allocate(SMALL_BYTES);
-        try {
-            fields.accept(writer(out));
-        } catch (BufferOverflowException e) {
-            out = ByteBuffer.allocate(maxBytes);
-            fields.accept(writer(out));
-        }
-        return Arrays.copyOf(out.array(), out.position());
-    }
-
-    /**
-     * Reads one part of a message. If that part is invalid, reports the reason instead of throwing.
-     */
-    static void readOrDrop(Runnable read, Consumer<String> dropped) {
-        try {
-            read.run();
-        } catch (IllegalArgumentException e) {
-            dropped.accept(String.valueOf(e.getMessage()));
-        } catch (InvalidPacketException e) {
-            dropped.accept("the bytes of an instance or a link are not valid");
+    public static byte[] toBytes(int maxBytes, Consumer<Codec> fields) {
+        for (int capacity = SMALL_BYTES; ; capacity = (int) Math.min(maxBytes, 8L * capacity)) {
+            ByteBuffer out = ByteBuffer.allocate(capacity);
+            try {
+                fields.accept(writer(out));
+                return Arrays.copyOf(out.array(), out.position());
+            } catch (BufferOverflowException e) {
+                if (capacity >= maxBytes) {
+                    throw e;
+                }
+            }
         }
     }
 
-    boolean isReading() {
+    public boolean isReading() {
         return isReading;
     }
 
@@ -102,7 +92,7 @@ final class Codec {
         return (int) sum.getValue();
     }
 
-    byte int8(int value) {
+    public byte int8(int value) {
         if (isReading) {
             return need(1).get();
         }
@@ -126,7 +116,7 @@ final class Codec {
         return value;
     }
 
-    long int64(long value) {
+    public long int64(long value) {
         if (isReading) {
             return need(8).getLong();
         }
@@ -138,16 +128,16 @@ final class Codec {
      * Reads or writes a boolean as one byte. Only the lowest bit is used, and the others are
      * reserved for later releases.
      */
-    boolean flag(boolean value) {
+    public boolean flag(boolean value) {
         return (int8(value ? 1 : 0) & 1) != 0;
     }
 
-    int port(int value) {
+    public int port(int value) {
         return int16(value) & 0xffff;
     }
 
     /** Reads or writes a non-negative number as one to nine bytes with seven bits each. */
-    long varint(long value) {
+    public long varint(long value) {
         if (!isReading) {
             writeVarint(buffer, value);
             return value;
@@ -161,6 +151,10 @@ final class Codec {
             }
         }
         throw new InvalidPacketException(DropReason.MALFORMED);
+    }
+
+    static int varintBytes(long value) {
+        return (Long.SIZE - Long.numberOfLeadingZeros(value | 1) + 6) / 7;
     }
 
     static void writeVarint(ByteBuffer out, long value) {
@@ -179,7 +173,7 @@ final class Codec {
     }
 
     /** Reads or writes a varint that fits into an {@code int}. */
-    int count(int value) {
+    public int count(int value) {
         return (int) varint(value, Integer.MAX_VALUE);
     }
 
@@ -187,7 +181,7 @@ final class Codec {
      * Reads or writes an event number, which is limited to {@link WireFormat#MAX_COUNTER} to
      * prevent overflow.
      */
-    long counter(long value) {
+    public long counter(long value) {
         return varint(value, WireFormat.MAX_COUNTER);
     }
 
@@ -196,7 +190,7 @@ final class Codec {
      *
      * @param unknown what to read in place of a constant that a later release has added
      */
-    <T extends Enum<T>> T constant(T value, T unknown) {
+    public <T extends Enum<T>> T constant(T value, T unknown) {
         T[] all = value.getDeclaringClass().getEnumConstants();
         int number = int8(value.ordinal());
         return 0 <= number && number < all.length ? all[number] : unknown;
@@ -220,18 +214,18 @@ final class Codec {
     }
 
     /** Reads or writes a nullable byte array. The prefix is the length plus 1, or 0 for null. */
-    byte @Nullable [] payload(byte @Nullable [] value) {
+    byte @Nullable [] payload(byte @Nullable [] value, int maxBytes) {
         byte[] payload = value == null ? new byte[0] : value;
-        long sizePlusOne = varint(value == null ? 0 : value.length + 1, Limits.PAYLOAD_BYTES + 1);
+        long sizePlusOne = varint(value == null ? 0 : value.length + 1, maxBytes + 1);
         return sizePlusOne == 0 ? null : array(payload, (int) sizePlusOne - 1);
     }
 
-    /** Like {@link #payload}, but for a byte array that is never null. */
+    /** Like {@link #payload}, but for an application's bytes that are never null. */
     byte[] content(byte[] value) {
-        return Objects.requireNonNullElse(payload(value), value);
+        return Objects.requireNonNullElse(payload(value, Limits.PAYLOAD_BYTES), value);
     }
 
-    String text(String value, int maxBytes) {
+    public String text(String value, int maxBytes) {
         byte[] copy = bytes(value.getBytes(StandardCharsets.UTF_8), maxBytes);
         String text = new String(copy, StandardCharsets.UTF_8); // invalid bytes become U+FFFD
         boolean isValid =
@@ -245,12 +239,12 @@ final class Codec {
      * Reads or writes a string of at most {@link Limits#NAME_BYTES} bytes. It is interned, because
      * many members use the same names.
      */
-    String name(String value) {
+    public String name(String value) {
         return text(value, Limits.NAME_BYTES).intern();
     }
 
     /** Reads or writes a map of strings, such as the labels of a node. */
-    SortedMap<String, String> texts(SortedMap<String, String> value) {
+    public SortedMap<String, String> texts(SortedMap<String, String> value) {
         SortedMap<String, String> copy = new TreeMap<>();
         Iterator<Map.Entry<String, String>> entries = value.entrySet().iterator();
         for (long left = varint(value.size()); left > 0; left--) {
@@ -268,7 +262,7 @@ final class Codec {
      *     exists yet
      * @param element the function that writes or reads one item
      */
-    <T> List<T> list(List<T> value, T example, UnaryOperator<T> element) {
+    public <T> List<T> list(List<T> value, T example, UnaryOperator<T> element) {
         List<T> copy = new ArrayList<>();
         long count = varint(value.size());
         // The count needs no validation. If it is too high, reading fails as soon as it reaches the
@@ -279,7 +273,12 @@ final class Codec {
         return copy;
     }
 
-    Address address(Address value) {
+    /** Like {@link #list}, but each item is a {@link #group}. */
+    public <T> List<T> groups(List<T> value, T example, BiFunction<Codec, T, T> fields) {
+        return list(value, example, item -> group(codec -> fields.apply(codec, item)));
+    }
+
+    public Address address(Address value) {
         byte family = int8(value.isV4() ? WireFormat.FAMILY_V4 : WireFormat.FAMILY_V6);
         check(
                 family == WireFormat.FAMILY_V4 || family == WireFormat.FAMILY_V6,
@@ -294,7 +293,7 @@ final class Codec {
         return copy;
     }
 
-    NodeId node(NodeId value) {
+    public NodeId node(NodeId value) {
         Address address = address(value.address());
         return new NodeId(address, int64(value.generation()));
     }
@@ -302,7 +301,7 @@ final class Codec {
     /**
      * Reads or writes a nullable value as a presence flag, followed by the value if there is one.
      */
-    <T> @Nullable T optional(@Nullable T value, T example, UnaryOperator<T> field) {
+    public <T> @Nullable T optional(@Nullable T value, T example, UnaryOperator<T> field) {
         return flag(value != null) ? field.apply(value == null ? example : value) : null;
     }
 
@@ -310,7 +309,7 @@ final class Codec {
      * Reads or writes a length-prefixed group of fields. A later release can add fields at the end
      * of the group, because reading skips them.
      */
-    <T> T group(Function<Codec, T> fields) {
+    public <T> T group(Function<Codec, T> fields) {
         if (isReading) {
             return fields.apply(nextGroup());
         }
@@ -329,7 +328,7 @@ final class Codec {
      * @param kinds one prototype of each type. The 1-based position in this list is the type's tag
      * @return null for a kind that is not in the list, such as one of a later release
      */
-    <T> @Nullable T oneOf(List<T> kinds, T value, BiFunction<T, Codec, T> fields) {
+    public <T> @Nullable T oneOf(List<T> kinds, T value, BiFunction<T, Codec, T> fields) {
         int index = kinds.size() - 1;
         while (!isReading && index >= 0 && kinds.get(index).getClass() != value.getClass()) {
             index--;
@@ -342,26 +341,21 @@ final class Codec {
         return group(codec -> fields.apply(isReading ? kinds.get(kind - 1) : value, codec));
     }
 
-    static void check(boolean isValid, DropReason reason) {
+    public static void check(boolean isValid, DropReason reason) {
         if (!isValid) {
             throw new InvalidPacketException(reason);
         }
     }
 
     /** Moves past a {@link #group}, and returns a reader for its fields. */
-    Codec nextGroup() {
+    public Codec nextGroup() {
         int length = (int) varint(0, WireFormat.MAX_TCP_BYTES);
         ByteBuffer part = need(length).slice(buffer.position(), length);
         buffer.position(buffer.position() + length);
         return reader(part);
     }
 
-    /** Returns the bytes that were not read yet, without copying them. */
-    ByteBuffer remaining() {
-        return buffer.slice();
-    }
-
-    boolean hasRemaining() {
+    public boolean hasRemaining() {
         return buffer.hasRemaining();
     }
 

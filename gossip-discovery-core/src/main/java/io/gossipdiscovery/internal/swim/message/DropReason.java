@@ -52,6 +52,9 @@ public enum DropReason {
     CAPACITY,
     /** A member's metadata does not fit within the memory limit for all metadata. */
     METADATA_LIMIT,
-    /** A member announces an instance that callers must not use. Only that instance is dropped. */
+    /**
+     * A member announces an invalid record, such as an instance that callers must not use. Only
+     * that record is ignored.
+     */
     INVALID_INSTANCE
 }

@@ -1,9 +1,6 @@
 package io.gossipdiscovery.internal.swim.message;
 
 import io.gossipdiscovery.internal.common.Limits;
-import io.gossipdiscovery.internal.report.EndedInstance;
-import io.gossipdiscovery.internal.report.MemberDetails;
-import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
@@ -28,9 +25,7 @@ import java.util.List;
  *   large metadata      B ── MetadataVersion of T, in any packet ──► A
  *                       A ── MetadataRequest(T) ──► B    B ── Gossip with the metadata ──► A
  *   read-only client    C ── ViewRequest ──► A     A ── View with everything it knows ──► C
- *                       C ── DetailsRequest(T) ──► A
- *                       A ── Details with what it remembers about T ──► C
- *                       C ── EndedRequest ──► A    A ── Ended with the ended instances ──► C
+ *                       C ── Query ──► A           A ── QueryReply ──► C
  *   events              P ── Events ──► all members
  *                       A ── EventRequest(next) ──► P, acknowledges all before next
  *   question            A ── Question(s) ──► members       M ── Answer(s) ──► A
@@ -220,13 +215,16 @@ public sealed interface Message {
     /** Asks for everything that a node knows. Sent by read-only clients, which are not members. */
     record ViewRequest() implements Message {}
 
-    /**
-     * One part of the reply to a {@link ViewRequest}. The packet's rumors describe the members.
-     *
-     * @param part number of this part, from 0, so that the client notices a missing one
-     * @param isLast whether this is the last part
-     */
-    record View(int part, boolean isLast) implements Message {
+    /** One of the packets that together answer a read-only client. */
+    sealed interface Part extends Message {
+        /** Returns the number of this part, from 0, so that the client notices a missing one. */
+        int part();
+
+        boolean isLast();
+    }
+
+    /** One part of the reply to a {@link ViewRequest}. The packet's rumors describe the members. */
+    record View(int part, boolean isLast) implements Part {
         @Override
         public Message readOrWrite(Codec codec) {
             return new View(codec.int32(part), codec.flag(isLast));
@@ -234,50 +232,27 @@ public sealed interface Message {
     }
 
     /**
-     * Asks a node what it remembers about members. Sent by read-only clients.
-     *
-     * @param member one member, with its history. Null asks for all members, without histories
+     * Any other request of a read-only client. The protocol reads neither its content nor that of
+     * the reply.
      */
-    record DetailsRequest(@Nullable Address member) implements Message {
+    record Query(byte[] content) implements Message {
         @Override
         public Message readOrWrite(Codec codec) {
-            return new DetailsRequest(
-                    codec.optional(member, Codec.ANY_NODE.address(), codec::address));
-        }
-    }
-
-    /** Answers a {@link DetailsRequest} with the status and traffic of the requested members. */
-    record Details(List<MemberDetails> members) implements Message {
-        /** Maximum number of members in one message. Further members are omitted. */
-        public static final int MAX_MEMBERS = 3_000;
-
-        public Details {
-            members = List.copyOf(members);
-        }
-
-        @Override
-        public Message readOrWrite(Codec codec) {
-            return new Details(MessageCodec.readOrWriteDetails(codec, members));
+            return new Query(codec.content(content));
         }
     }
 
     /**
-     * Asks a node which service instances stopped or were deregistered in the last hour. Sent by
-     * read-only clients.
+     * One part of the reply to a {@link Query}. The client concatenates the contents of the parts.
      */
-    record EndedRequest() implements Message {}
-
-    /** Answers an {@link EndedRequest}. The metadata of the instances is not sent. */
-    record Ended(List<EndedInstance> instances) implements Message {
-        /**
-         * Maximum number of instances in this message, chosen so that it fits into one packet even
-         * with the longest names.
-         */
-        public static final int MAX_INSTANCES = 400;
+    record QueryReply(int part, boolean isLast, byte[] content) implements Part {
+        /** Maximum size of the content. A longer reply has several parts. */
+        public static final int MAX_BYTES = 1 << 20;
 
         @Override
         public Message readOrWrite(Codec codec) {
-            return new Ended(MessageCodec.readOrWriteEnded(codec, instances));
+            return new QueryReply(
+                    codec.int32(part), codec.flag(isLast), codec.bytes(content, MAX_BYTES));
         }
     }
 
@@ -406,7 +381,7 @@ public sealed interface Message {
     record Answer(long sequence, byte @Nullable [] payload) implements Message {
         @Override
         public Message readOrWrite(Codec codec) {
-            return new Answer(codec.int64(sequence), codec.payload(payload));
+            return new Answer(codec.int64(sequence), codec.payload(payload, Limits.PAYLOAD_BYTES));
         }
     }
 }

@@ -1,21 +1,11 @@
 package io.gossipdiscovery.internal.swim.message;
 
 import io.gossipdiscovery.internal.common.Limits;
-import io.gossipdiscovery.internal.report.EndedInstance;
-import io.gossipdiscovery.internal.report.MemberDetails;
-import io.gossipdiscovery.internal.report.MemberDetails.Traffic;
 import io.gossipdiscovery.internal.swim.message.Message.EventItem;
-import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.MemberStatus;
 
-import org.jspecify.annotations.Nullable;
-
-import java.time.Duration;
-import java.time.Instant;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 
 /** Writes and reads messages, and calculates the size of those that applications send. */
@@ -40,14 +30,12 @@ public final class MessageCodec {
                     new Message.Unreachable("", 0),
                     new Message.ViewRequest(),
                     new Message.View(0, false),
-                    new Message.DetailsRequest(null),
-                    new Message.Details(List.of()),
+                    new Message.Query(new byte[0]),
+                    new Message.QueryReply(0, false, new byte[0]),
                     new Message.Events(0, 0, 0, 0, false, List.of()),
                     new Message.EventRequest(0, 0),
                     new Message.Question(0, "name", new byte[0]),
-                    new Message.Answer(0, null),
-                    new Message.EndedRequest(),
-                    new Message.Ended(List.of()));
+                    new Message.Answer(0, null));
 
     /**
      * One prototype of each {@link EventItem} type, for {@link Codec#oneOf}. The position
@@ -64,22 +52,6 @@ public final class MessageCodec {
      * must be added.
      */
     private static final int MAX_ITEM_BYTES = 2 + WireFormat.MAX_NODE_BYTES + 2 * 9;
-
-    private static final MemberDetails ANY_DETAILS =
-            new MemberDetails(
-                    Codec.ANY_NODE,
-                    MemberStatus.ALIVE,
-                    new Traffic(null, null),
-                    new Traffic(null, null),
-                    List.of());
-
-    private static final EndedInstance ANY_ENDED =
-            new EndedInstance(
-                    Codec.ANY_NODE,
-                    InstanceCodec.ANY_INSTANCE,
-                    EndedInstance.Cause.UNKNOWN,
-                    Instant.EPOCH,
-                    null);
 
     private MessageCodec() {}
 
@@ -113,52 +85,5 @@ public final class MessageCodec {
                 item ->
                         Objects.requireNonNullElse(
                                 codec.oneOf(ITEM_KINDS, item, EventItem::readOrWrite), unknown));
-    }
-
-    static List<MemberDetails> readOrWriteDetails(Codec codec, List<MemberDetails> members) {
-        return codec.list(members, ANY_DETAILS, it -> codec.group(group -> readOrWrite(group, it)));
-    }
-
-    static List<EndedInstance> readOrWriteEnded(Codec codec, List<EndedInstance> instances) {
-        return codec.list(instances, ANY_ENDED, it -> codec.group(group -> readOrWrite(group, it)));
-    }
-
-    /** Reads or writes an {@link EndedInstance}, omitting the instance's metadata. */
-    private static EndedInstance readOrWrite(Codec codec, EndedInstance ended) {
-        Instance instance = ended.instance().withMetadata(Map.of());
-        return new EndedInstance(
-                codec.node(ended.node()),
-                InstanceCodec.readOrWrite(codec, instance).withMetadata(Map.of()),
-                codec.constant(ended.cause(), EndedInstance.Cause.UNKNOWN),
-                Instant.ofEpochMilli(codec.int64(ended.at().toEpochMilli())),
-                codec.optional(
-                        ended.evidence(),
-                        FailureEvidence.NO_REPLY,
-                        it -> codec.constant(it, FailureEvidence.NO_REPLY)));
-    }
-
-    private static MemberDetails readOrWrite(Codec codec, MemberDetails details) {
-        return new MemberDetails(
-                codec.node(details.member()),
-                codec.constant(details.status(), MemberStatus.SUSPECT),
-                codec.group(group -> readOrWrite(group, details.udp())),
-                codec.group(group -> readOrWrite(group, details.tcp())),
-                codec.list(
-                        details.history(), "", line -> codec.text(line, WireFormat.MAX_TCP_BYTES)));
-    }
-
-    private static Traffic readOrWrite(Codec codec, Traffic traffic) {
-        return new Traffic(
-                readOrWrite(codec, traffic.sinceUnanswered()),
-                readOrWrite(codec, traffic.sinceReceived()));
-    }
-
-    /**
-     * Reads or writes a nullable duration. It is encoded as milliseconds plus 1, so that 0 can
-     * stand for null.
-     */
-    private static @Nullable Duration readOrWrite(Codec codec, @Nullable Duration age) {
-        long value = codec.varint(age == null ? 0 : age.toMillis() + 1);
-        return value == 0 ? null : Duration.ofMillis(value - 1);
     }
 }

@@ -1,68 +1,32 @@
 package io.gossipdiscovery.internal.swim.message;
 
-import io.gossipdiscovery.internal.common.Limits;
-import io.gossipdiscovery.model.Instance;
-
-import java.util.Comparator;
-import java.util.Locale;
-
 /**
- * Identifies a record in the metadata of a node. A record is an instance announced for another
- * process, the state of a link to another site, or a problem report. A {@link Rumor.MetadataDelta}
- * replaces or removes individual records.
+ * Identifies one of a member's records. Keys are ordered by kind, and then by number.
  *
- * @param kind {@link #HELD_INSTANCE}, {@link #LINK} or {@link #PROBLEM}
- * @param service the instance's service name in lower case; empty for a link or a problem
- * @param site the name of the remote site; empty for an instance of the local site, and for a
- *     problem
- * @param id the instance id, or the name of the problem's kind; empty for a link
+ * @param kind tells readers how to decode the record, from 0 to 31
+ * @param number distinguishes the records of one kind. The member chooses it, and a low number
+ *     takes fewer bytes
  */
-public record RecordKey(int kind, String service, String site, String id)
-        implements Comparable<RecordKey> {
-    /**
-     * The tag byte that marks an entry of a {@link Rumor.MetadataDelta} as a removal. It is
-     * followed by the key of the removed record.
-     */
-    static final int REMOVAL = 0;
+public record RecordKey(int kind, long number) implements Comparable<RecordKey> {
+    private static final int KIND_BITS = 5;
 
-    static final int HELD_INSTANCE = 1;
-    static final int LINK = 2;
-    static final int PROBLEM = 3;
-
-    private static final Comparator<RecordKey> ORDER =
-            Comparator.comparingInt(RecordKey::kind)
-                    .thenComparing(RecordKey::service)
-                    .thenComparing(RecordKey::site)
-                    .thenComparing(RecordKey::id);
-
-    static RecordKey of(Instance.Key key) {
-        return new RecordKey(HELD_INSTANCE, key.service(), key.site().orElse(""), key.id());
+    public RecordKey {
+        if (kind >>> KIND_BITS != 0 || number >>> (Long.SIZE - 1 - KIND_BITS) != 0) {
+            throw new IllegalArgumentException("no record has the key " + kind + "/" + number);
+        }
     }
 
-    static RecordKey ofInstance(String service, String site, String id) {
-        return new RecordKey(HELD_INSTANCE, service.toLowerCase(Locale.ROOT), site, id);
+    /** Returns both parts as one number, which is how the key is sent. */
+    long tag() {
+        return number << KIND_BITS | kind;
     }
 
-    static RecordKey ofLink(String site) {
-        return new RecordKey(LINK, "", site, "");
-    }
-
-    static RecordKey ofProblem(String kind) {
-        return new RecordKey(PROBLEM, "", "", kind);
-    }
-
-    RecordKey readOrWrite(Codec codec) {
-        return new RecordKey(
-                codec.int8(kind),
-                // The service name may be longer than NAME_BYTES here. It has not been validated,
-                // and converting it to lower case can add bytes for some non-ASCII letters.
-                codec.text(service, Limits.VALUE_BYTES),
-                codec.text(site, Limits.NAME_BYTES),
-                codec.text(id, Limits.NAME_BYTES));
+    static RecordKey ofTag(long tag) {
+        return new RecordKey((int) (tag & (1 << KIND_BITS) - 1), tag >>> KIND_BITS);
     }
 
     @Override
     public int compareTo(RecordKey other) {
-        return ORDER.compare(this, other);
+        return kind != other.kind ? kind - other.kind : Long.compare(number, other.number);
     }
 }

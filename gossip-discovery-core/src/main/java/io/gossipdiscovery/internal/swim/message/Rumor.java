@@ -151,7 +151,7 @@ public sealed interface Rumor {
         long version();
     }
 
-    /** Metadata of a member, still encoded: only nodes that do not have it yet decode it. */
+    /** Metadata of a member, still encoded: only nodes that do not have it yet read it. */
     record Metadata(NodeId about, long version, byte[] content) implements MetadataRumor {
         @Override
         public Rumor readOrWrite(Codec codec) {
@@ -178,24 +178,15 @@ public sealed interface Rumor {
      * cannot apply the changes treats this rumor as a {@link MetadataVersion}, which only says that
      * a new version exists.
      *
-     * @param hash the {@link MetadataCodec#hash} of the metadata after the changes
-     * @param head the member's supported protocol versions, its labels and the instances that it
-     *     runs itself, in encoded form; empty if unchanged
-     * @param records the encoded {@linkplain RecordKey records} that have changed, and a
-     *     {@linkplain RecordKey#REMOVAL removal marker} for each deleted record. A record describes
-     *     a problem of the member, a link to another site, or an instance announced on behalf of
-     *     another process
+     * @param hash the {@linkplain MemberMetadata#hash hash} of the metadata after the changes
      */
     record MetadataDelta(
-            NodeId about, long base, long version, long hash, byte[] head, List<byte[]> records)
+            NodeId about, long base, long version, long hash, List<RecordUpdate> updates)
             implements MetadataRumor {
 
-        /**
-         * Returns an upper bound for the number of bytes that the changed metadata ({@code head}
-         * and {@code records}) takes up in a packet.
-         */
+        /** Returns the number of bytes that the updates take up in a packet. */
         public int contentBytes() {
-            return head.length + records.stream().mapToInt(it -> it.length + 3).sum();
+            return updates.stream().mapToInt(RecordUpdate::size).sum();
         }
 
         @Override
@@ -205,8 +196,27 @@ public sealed interface Rumor {
                     codec.varint(base),
                     codec.varint(version),
                     codec.int64(hash),
-                    codec.bytes(head, Limits.OWN_BYTES),
-                    codec.list(records, new byte[0], it -> codec.bytes(it, Limits.HELD_BYTES)));
+                    codec.list(updates, RecordUpdate.ANY, it -> it.readOrWrite(codec)));
+        }
+    }
+
+    /**
+     * One entry of a {@link MetadataDelta}.
+     *
+     * @param value the new bytes of the record, or null if the record was removed
+     */
+    record RecordUpdate(RecordKey key, byte @Nullable [] value) {
+        private static final RecordUpdate ANY = new RecordUpdate(new RecordKey(0, 0), null);
+
+        private int size() {
+            int length = value == null ? 0 : value.length;
+            return Codec.varintBytes(key.tag()) + Codec.varintBytes(length + 1) + length;
+        }
+
+        private RecordUpdate readOrWrite(Codec codec) {
+            return new RecordUpdate(
+                    RecordKey.ofTag(codec.varint(key.tag())),
+                    codec.payload(value, Limits.NODE_METADATA_BYTES));
         }
     }
 }

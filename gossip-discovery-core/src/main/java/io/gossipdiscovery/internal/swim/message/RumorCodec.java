@@ -32,7 +32,7 @@ public final class RumorCodec {
                     new Rumor.Left(Codec.ANY_NODE, 0, 0),
                     new Rumor.Metadata(Codec.ANY_NODE, 0, new byte[0]),
                     new Rumor.MetadataVersion(Codec.ANY_NODE, 0),
-                    new Rumor.MetadataDelta(Codec.ANY_NODE, 0, 0, 0, new byte[0], List.of()));
+                    new Rumor.MetadataDelta(Codec.ANY_NODE, 0, 0, 0, List.of()));
 
     private RumorCodec() {}
 

@@ -1,7 +1,5 @@
 package io.gossipdiscovery.internal.swim.runtime;
 
-import io.gossipdiscovery.internal.report.Explanation.ReplyPath;
-import io.gossipdiscovery.internal.report.Explanation.TcpAnswer;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.model.NodeId;
 
@@ -28,6 +26,29 @@ public record ProbeResult(
         List<NodeId> missingHelpers,
         @Nullable TcpAnswer tcp,
         long durationNanos) {
+
+    /** The route by which a probe reply arrived. */
+    public enum ReplyPath {
+        /** The member replied directly, by UDP. */
+        UDP,
+        /** The member replied directly, by TCP. */
+        TCP,
+        /**
+         * The member replied indirectly: another node pinged it on behalf of this node and
+         * forwarded the reply.
+         */
+        HELPER
+    }
+
+    /** Result of a TCP connection attempt to a member. */
+    public enum TcpAnswer {
+        /** The member's machine refused the connection: no process listens at the port. */
+        REFUSED,
+        /** The connection was opened. The operating system does this for a paused process too. */
+        ACCEPTED,
+        /** The connection was neither opened nor refused before the probe ended. */
+        NO_ANSWER
+    }
 
     public boolean isAnswered() {
         return replyPath != null;

@@ -19,6 +19,7 @@ import java.util.random.RandomGenerator;
 public record SwimContext(
         NodeConfig config,
         WireVersions wireVersions,
+        RecordHints hints,
         Timers timers,
         RandomGenerator random,
         Outbox outbox,

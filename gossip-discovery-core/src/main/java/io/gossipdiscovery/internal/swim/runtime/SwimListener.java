@@ -7,7 +7,6 @@ import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Visibility;
 
@@ -27,7 +26,7 @@ public interface SwimListener {
      * @param before null if the member was unknown
      * @param after null if the member was forgotten
      */
-    default void memberChanged(@Nullable Member before, @Nullable Member after) {}
+    default void snapshotChanged(@Nullable MemberSnapshot before, @Nullable MemberSnapshot after) {}
 
     /** This node took a new id, usually because another process had used its address. */
     default void generationChanged(NodeId before, NodeId after) {}
@@ -97,12 +96,10 @@ public interface SwimListener {
             Address from, Address peer, WireVersions own, WireVersions theirs) {}
 
     /**
-     * Called when this node ignores an invalid part of a member's metadata, such as an instance or
-     * the labels. The call is repeated for each version of the metadata.
-     *
-     * @param reason what is wrong, as printable text
+     * Called when this node finds that TCP to or from a member carries no data, and with null when
+     * that fault has ended.
      */
-    default void instanceDropped(NodeId owner, String reason) {}
+    default void tcpFaultChanged(@Nullable TcpFault fault) {}
 
     /** This node started to compare what it knows about the members with another node. */
     default void syncStarted() {}

@@ -8,10 +8,10 @@ import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.Membership;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 
@@ -84,7 +84,7 @@ public final class Joiner {
      * is forgotten. The pings pause while nobody is missing.
      */
     public void memberChanged(MemberChange change) {
-        Member after = change.after();
+        MemberSnapshot after = change.after();
         if (!round.isSet() && (after == null || !after.status().isLive())) {
             // Skip any remaining startup rounds, each of which pings many addresses at once. Such a
             // burst is not needed to find the one member that has just gone.

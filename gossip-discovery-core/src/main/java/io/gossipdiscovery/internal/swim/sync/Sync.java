@@ -117,7 +117,8 @@ public final class Sync {
      */
     public void memberChanged(MemberChange change) {
         boolean isOwnMetadata =
-                change.member() == members.self() && change.cause() instanceof Rumor.Metadata;
+                change.member() == members.self()
+                        && change.cause() instanceof Rumor.MetadataVersion;
         if (isOwnMetadata && exchange != null && (join.isGrowing() || members.live().isEmpty())) {
             sender.sendOwnMetadata(exchange.partner());
         }

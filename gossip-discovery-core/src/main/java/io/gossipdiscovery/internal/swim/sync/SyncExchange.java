@@ -222,10 +222,12 @@ final class SyncExchange {
         long left = SyncResponder.BYTES_PER_SECOND;
         for (Rumor.MetadataRumor metadata : allMetadata) {
             left -= RumorCodec.metadataBytes(metadata);
+            boolean fits =
+                    left >= 0 && (!isUdp || RumorCodec.metadataBytes(metadata) <= sender.udpRoom());
             Rumor rumor =
-                    left < 0
-                            ? new Rumor.MetadataVersion(metadata.about(), metadata.version())
-                            : isUdp ? sender.fitUdp(metadata) : metadata;
+                    fits
+                            ? metadata
+                            : new Rumor.MetadataVersion(metadata.about(), metadata.version());
             rumors.add(RumorCodec.encode(rumor));
         }
         TransportKind transport = isUdp ? TransportKind.UDP : TransportKind.TCP;

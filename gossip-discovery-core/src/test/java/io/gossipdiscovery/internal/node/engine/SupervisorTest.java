@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
-import io.gossipdiscovery.internal.swim.NodeHistorySource;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.Counters;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 class SupervisorTest implements Supervisor.Owner, ProtocolDriver.Owner {
@@ -82,7 +82,7 @@ class SupervisorTest implements Supervisor.Owner, ProtocolDriver.Owner {
     public void connectionAttemptEnded(Address to, boolean isAccepted) {}
 
     @Override
-    public NodeHistorySource historySource() {
-        return new NodeHistorySource(member -> List.of(), List::of);
+    public Optional<byte[]> queryReceived(Swim swim, byte[] query) {
+        return Optional.empty();
     }
 }

@@ -27,10 +27,10 @@ class DroppedInstanceLoggerTest {
 
     @Test
     void eachCaseIsLoggedOnceEvenAfterARestartOfItsNode() {
-        dropped.instanceDropped(OWNER, "a");
-        dropped.instanceDropped(OWNER, "b");
+        dropped.recordDropped(OWNER, "a");
+        dropped.recordDropped(OWNER, "b");
         now = now.plus(Duration.ofDays(1));
-        dropped.instanceDropped(new NodeId(OWNER.address(), 2), "a");
+        dropped.recordDropped(new NodeId(OWNER.address(), 2), "a");
 
         assertThat(lines).hasSize(2);
     }
@@ -38,12 +38,12 @@ class DroppedInstanceLoggerTest {
     @Test
     void aFloodNeitherFillsTheLogNorHidesLaterCases() {
         for (int i = 0; i < 10_000; i++) {
-            dropped.instanceDropped(OWNER, "case " + i);
+            dropped.recordDropped(OWNER, "case " + i);
         }
         assertThat(lines).hasSize(100);
 
         now = now.plus(Duration.ofMinutes(61));
-        dropped.instanceDropped(OWNER, "later");
+        dropped.recordDropped(OWNER, "later");
         assertThat(lines).hasSize(101);
     }
 }

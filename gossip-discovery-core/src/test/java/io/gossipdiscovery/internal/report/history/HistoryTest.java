@@ -11,12 +11,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.gossipdiscovery.internal.report.Explanation;
-import io.gossipdiscovery.internal.report.Explanation.ReplyPath;
 import io.gossipdiscovery.internal.report.Explanation.Status;
 import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.internal.report.HistoryEntry.Kind;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.runtime.ProbeResult.ReplyPath;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;

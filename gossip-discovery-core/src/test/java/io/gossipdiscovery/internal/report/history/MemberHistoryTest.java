@@ -11,13 +11,13 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.gossipdiscovery.internal.report.Explanation.Kind;
 import io.gossipdiscovery.internal.report.Explanation.Probe;
-import io.gossipdiscovery.internal.report.Explanation.ReplyPath;
 import io.gossipdiscovery.internal.report.Explanation.Report;
 import io.gossipdiscovery.internal.report.Explanation.Step;
-import io.gossipdiscovery.internal.report.Explanation.TcpAnswer;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
+import io.gossipdiscovery.internal.swim.runtime.ProbeResult.ReplyPath;
+import io.gossipdiscovery.internal.swim.runtime.ProbeResult.TcpAnswer;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.report.history;
 
-import io.gossipdiscovery.internal.report.Explanation.ReplyPath;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
+import io.gossipdiscovery.internal.swim.runtime.ProbeResult.ReplyPath;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;

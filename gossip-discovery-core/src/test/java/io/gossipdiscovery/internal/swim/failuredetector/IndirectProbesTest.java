@@ -102,7 +102,7 @@ class IndirectProbesTest implements SwimListener {
 
     private IndirectProbes probes() {
         Membership membership = new Membership(context, nodeId(1, 1));
-        membership.localMember().start();
+        membership.localMember().start(List.of());
         membership.findOrAdd(REQUESTER);
         membership.findOrAdd(TARGET);
         PacketSender sender = new PacketSender(context, membership.members());

@@ -145,7 +145,7 @@ class PropagationTest {
     @Test
     void largeMetadataIsAnnouncedInTheSecondPing() {
         TestNode node = withoutProbes(A);
-        node.swim.setInstances(node.now, manyInstances());
+        node.setInstances(manyInstances());
         awaitVisible(node, 1, 1.0);
         node.run(0);
         assertThat(sentPings(node))
@@ -199,7 +199,7 @@ class PropagationTest {
     void aWaitIsForTheVersionAtItsStart() {
         TestNode node = withService(A);
         awaitVisible(node, 1, 1.0);
-        node.swim.setInstances(node.now, List.of(Instance.of("later", "i", "h", 1)));
+        node.setInstances(List.of(Instance.of("later", "i", "h", 1)));
         confirm(node, A, 2);
         assertThat(node.endedWaits).containsExactly(entry(1, 1, 1));
     }
@@ -248,7 +248,7 @@ class PropagationTest {
 
     private static TestNode withService(NodeId... members) {
         TestNode node = withoutProbes(members);
-        node.swim.setInstances(node.now, List.of(Instance.of("service", "i", "h", 1)));
+        node.setInstances(List.of(Instance.of("service", "i", "h", 1)));
         return node;
     }
 

@@ -4,6 +4,7 @@ import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.catalog.records.TestRecords;
 import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.HeldInstance;
@@ -21,7 +22,6 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -92,27 +92,10 @@ class GoldenBytesTest {
     }
 
     @Test
-    void anEndedInstance() {
-        assertThat(body(packet(new Message.Ended(List.of(Samples.ended(NODE, "s"))))))
-                .isEqualTo(
-                        "01"
-                                + "29"
-                                + "040a0000011f0a0102030405060708"
-                                + "0e"
-                                + "017301730001731f900000017300"
-                                + "02"
-                                + "0000000000001122"
-                                + "0101");
-    }
-
-    @Test
-    void theLargestListOfEndedInstancesFitsIntoAPacket() {
-        EndedInstance largest =
-                Samples.ended(IPV6_NODE, "a".repeat(62) + "." + "b".repeat(63) + ".c");
-        Message all = new Message.Ended(Collections.nCopies(Message.Ended.MAX_INSTANCES, largest));
-        PacketWriter writer = new PacketWriter("default", WireFormat.MAX_TCP_BYTES);
-        writer.begin(IPV6_NODE, 1, all);
-        assertThat(writer.room()).isPositive();
+    void aQueryAndItsReply() {
+        assertThat(body(packet(new Message.Query(new byte[] {7})))).isEqualTo("0207");
+        assertThat(body(packet(new Message.QueryReply(2, true, new byte[] {7}))))
+                .isEqualTo("00000002" + "01" + "0107");
     }
 
     @Test
@@ -145,12 +128,12 @@ class GoldenBytesTest {
                         .withMetadata(Map.of("k", "v"));
         NodeMetadata metadata =
                 new NodeMetadata(1, new TreeMap<>(Map.of("zone", "a")), List.of(instance));
-        assertThat(hex(MetadataCodec.encode(metadata)))
+        assertThat(hex(TestRecords.encode(metadata)))
                 .isEqualTo(
                         "0101"
-                                + "01047a6f6e650161"
-                                + "01"
-                                + "12"
+                                + "0007"
+                                + "047a6f6e650161"
+                                + "0112"
                                 + "0173"
                                 + "0169"
                                 + "00"
@@ -161,8 +144,8 @@ class GoldenBytesTest {
                                 + "0131"
                                 + "01"
                                 + "016b"
-                                + "0176"
-                                + "00");
+                                + "0176");
+        assertThat(TestRecords.records(metadata).hash()).isEqualTo(0x530bd0c42a770af3L);
     }
 
     @Test
@@ -183,39 +166,24 @@ class GoldenBytesTest {
                         "p");
         var metadata =
                 new NodeMetadata(1, new TreeMap<>(), List.of(), List.of(held), List.of(link));
-        assertThat(hex(MetadataCodec.encode(metadata)))
+        assertThat(hex(TestRecords.encode(metadata)))
                 .isEqualTo(
-                        "01010000"
-                                + "02"
-                                + ("19"
-                                        + "01"
+                        "0101"
+                                + ("0218"
                                         + "13"
                                         + "01730169"
-                                        + "06"
-                                        + "017500010964"
+                                        + "06017500010964"
                                         + "01681f9000000000"
-                                        + "01"
-                                        + "c801"
-                                        + "01")
-                                + ("0d" + "02" + "0175" + "0165" + "02" + "02" + "c801" + "50"
-                                        + "0170" + "64"));
-        Rumor delta =
-                new Rumor.MetadataDelta(
-                        NODE,
-                        4,
-                        5,
-                        9,
-                        new byte[] {7},
-                        List.of(new byte[] {0, 1, 1, 's', 0, 1, 'i'}));
-        assertThat(hex(RumorCodec.encode(delta)))
+                                        + "01c80101")
+                                + ("030c" + "0165" + "0175" + "0202" + "c801" + "50" + "0170"
+                                        + "64"));
+        List<Rumor.RecordUpdate> updates =
+                List.of(
+                        new Rumor.RecordUpdate(new RecordKey(1, 0), new byte[] {7}),
+                        new Rumor.RecordUpdate(new RecordKey(2, 4), null));
+        assertThat(hex(RumorCodec.encode(new Rumor.MetadataDelta(NODE, 4, 5, 9, updates))))
                 .isEqualTo(
-                        "0724"
-                                + node
-                                + "0405"
-                                + "0000000000000009"
-                                + "0107"
-                                + "01"
-                                + "0700010173000169");
+                        "0720" + node + "0405" + "0000000000000009" + "02" + "010207" + "820100");
         assertThat(body(packet(new Message.MetadataRequest(List.of(NODE), List.of(4L)))))
                 .isEqualTo("01" + node + "0104");
     }
@@ -231,7 +199,7 @@ class GoldenBytesTest {
                                         it.getClass().getSimpleName()));
         assertThat(kinds)
                 .hasToString(
-                        "{1=Ping, 2=PingRequest, 3=Ack, 4=Nack, 5=Gossip, 6=Announcement, 7=MetadataRequest, 8=Replaced, 9=SyncRequest, 10=SyncReply, 11=Pull, 12=Unreachable, 13=ViewRequest, 14=View, 15=DetailsRequest, 16=Details, 17=Events, 18=EventRequest, 19=Question, 20=Answer, 21=EndedRequest, 22=Ended}");
+                        "{1=Ping, 2=PingRequest, 3=Ack, 4=Nack, 5=Gossip, 6=Announcement, 7=MetadataRequest, 8=Replaced, 9=SyncRequest, 10=SyncReply, 11=Pull, 12=Unreachable, 13=ViewRequest, 14=View, 15=Query, 16=QueryReply, 17=Events, 18=EventRequest, 19=Question, 20=Answer}");
         assertThat(Arrays.toString(EndedInstance.Cause.values()))
                 .startsWith("[DEREGISTERED, LEFT, DIED, REPLACED, UNKNOWN");
         assertThat(Arrays.toString(FailureEvidence.values()))

@@ -4,6 +4,8 @@ import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.catalog.records.TestRecords;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -75,11 +77,11 @@ class HostileBytesTest {
         Random random = new Random(seed);
         int refused = 0;
         for (int i = 0; i < 5_000; i++) {
-            byte[] content = MetadataCodec.encode(Samples.metadata(random));
+            byte[] content = TestRecords.encode(Samples.metadata(random));
             content[random.nextInt(content.length)] = (byte) random.nextInt();
             int length = random.nextInt(content.length + 1);
             refused +=
-                    MetadataCodec.decode(1, Arrays.copyOf(content, length), reason -> {}) == null
+                    TestRecords.decode(1, Arrays.copyOf(content, length), reason -> {}) == null
                             ? 1
                             : 0;
         }

@@ -2,16 +2,14 @@ package io.gossipdiscovery.internal.swim.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.report.MemberDetails;
+import io.gossipdiscovery.internal.catalog.records.TestRecords;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.model.MemberStatus;
 
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -85,17 +83,6 @@ class LaterReleaseTest {
     }
 
     @Test
-    void detailsCanGetFieldsAndAStatus() {
-        String traffic = group("0002" + NEW_FIELD);
-        String member = group(NODE + "09" + traffic + traffic + "00" + NEW_FIELD);
-        MemberDetails.Traffic known = new MemberDetails.Traffic(null, Duration.ofMillis(1));
-        MemberDetails details =
-                new MemberDetails(Samples.A, MemberStatus.SUSPECT, known, known, List.of());
-        assertThat(read("10" + group("02" + member + member)).message())
-                .isEqualTo(new Message.Details(List.of(details, details)));
-    }
-
-    @Test
     void unknownEvidenceIsTheWeakest() {
         assertThat(read(GOSSIP + "02" + group(NODE + "01" + NODE + "c8")).rumors())
                 .containsExactly(
@@ -109,10 +96,11 @@ class LaterReleaseTest {
                         "0173" + "0169" + "00" + "0168" + "0050" + "fe" + "09" + "00" + "00"
                                 + NEW_FIELD);
         byte[] content =
-                HexFormat.of().parseHex("0102" + "00" + "01" + instance + "00" + NEW_FIELD);
-        assertThat(MetadataCodec.decode(1, content, Assertions::fail).instances())
+                HexFormat.of().parseHex("0102" + "01" + instance + "1f" + group(NEW_FIELD));
+        assertThat(TestRecords.decode(1, content, Assertions::fail).instances())
                 .containsExactly(Instance.of("s", "i", "h", 80).withStatus(InstanceStatus.UNKNOWN));
-        assertThat(MetadataCodec.wireVersions(content)).isEqualTo(new WireVersions(1, 2));
+        assertThat(MemberMetadata.read(new Rumor.Metadata(Samples.A, 1, content)).wireVersions())
+                .isEqualTo(new WireVersions(1, 2));
     }
 
     private static String withNewField(byte[] kindAndGroup) {

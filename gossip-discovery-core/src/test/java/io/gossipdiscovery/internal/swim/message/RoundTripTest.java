@@ -2,6 +2,7 @@ package io.gossipdiscovery.internal.swim.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.catalog.records.TestRecords;
 import io.gossipdiscovery.model.NodeMetadata;
 
 import org.junit.jupiter.api.Assertions;
@@ -47,8 +48,8 @@ class RoundTripTest {
         Random random = new Random(seed);
         for (int i = 0; i < 200; i++) {
             NodeMetadata metadata = Samples.metadata(random);
-            byte[] content = MetadataCodec.encode(metadata);
-            assertThat(MetadataCodec.decode(metadata.version(), content, Assertions::fail))
+            byte[] content = TestRecords.encode(metadata);
+            assertThat(TestRecords.decode(metadata.version(), content, Assertions::fail))
                     .isEqualTo(metadata);
 
             Rumor.Metadata rumor = new Rumor.Metadata(Samples.B, metadata.version(), content);

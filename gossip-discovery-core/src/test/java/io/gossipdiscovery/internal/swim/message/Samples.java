@@ -1,17 +1,12 @@
 package io.gossipdiscovery.internal.swim.message;
 
-import io.gossipdiscovery.internal.report.EndedInstance;
-import io.gossipdiscovery.internal.report.MemberDetails;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 
 import java.nio.ByteBuffer;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -49,50 +44,20 @@ final class Samples {
                 new Message.Replaced(7, 8),
                 new Message.ViewRequest(),
                 new Message.View(15, true),
-                new Message.DetailsRequest(null),
-                new Message.DetailsRequest(B.address()),
-                new Message.Details(List.of(details(A, "one", "two €"), details(B))),
+                new Message.Query(new byte[] {1, 2}),
+                new Message.QueryReply(3, true, new byte[200]),
                 new Message.Events(0, 1, 2, 3, true, List.of()),
                 new Message.Events(1, 200, 3000, 200, false, events()),
                 new Message.EventRequest(16, 170_000),
                 new Message.Question(17, "a €", new byte[200]),
                 new Message.Answer(18, new byte[0]),
-                new Message.Answer(19, null),
-                new Message.EndedRequest(),
-                new Message.Ended(
-                        List.of(
-                                ended(A, "s"),
-                                new EndedInstance(
-                                        B,
-                                        Instance.of("s", "i", "h", 0),
-                                        EndedInstance.Cause.LEFT,
-                                        Instant.EPOCH,
-                                        null))));
-    }
-
-    /** A dead instance whose four texts are all the same. */
-    static EndedInstance ended(NodeId node, String text) {
-        return new EndedInstance(
-                node,
-                Instance.of(text, text, text, 8080).withVersion(text),
-                EndedInstance.Cause.DIED,
-                Instant.ofEpochMilli(0x1122),
-                FailureEvidence.FROZEN);
+                new Message.Answer(19, null));
     }
 
     private static List<Message.EventItem> events() {
         return List.of(
                 new Message.Published("n".repeat(128), new byte[] {1, 2}),
                 new Message.PublisherEnded(B, WireFormat.MAX_COUNTER, 3));
-    }
-
-    private static MemberDetails details(NodeId member, String... history) {
-        return new MemberDetails(
-                member,
-                MemberStatus.LEFT,
-                new MemberDetails.Traffic(null, Duration.ofMillis(0)),
-                new MemberDetails.Traffic(Duration.ofDays(99), null),
-                List.of(history));
     }
 
     static List<Rumor> rumors(Random random) {

@@ -85,7 +85,7 @@ class JoinTest {
     /** Registers an instance. Returns the addresses to which the node sends it within 50 ms. */
     private List<Address> register() {
         node.sent.clear();
-        node.swim.setInstances(node.now, List.of(Instance.of("shop", "shop-1", "host", 80)));
+        node.setInstances(List.of(Instance.of("shop", "shop-1", "host", 80)));
         node.run(50);
         return node.sent.stream()
                 .filter(packet -> packet.rumors().stream().anyMatch(JoinTest::isOwnMetadata))

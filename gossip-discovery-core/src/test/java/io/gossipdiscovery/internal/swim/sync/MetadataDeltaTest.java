@@ -5,11 +5,10 @@ import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.catalog.records.TestRecords;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Message;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec.Parts;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
@@ -22,19 +21,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** A delta has the effect of the whole metadata, or none. */
 class MetadataDeltaTest {
     private static final NodeId OWNER = nodeId(2, 1);
+
+    /** Makes the metadata large enough for deltas. */
+    private static final SortedMap<String, String> LABELS =
+            new TreeMap<>(Map.of("notes", "x".repeat(300)));
 
     private final TestNode node = TestNode.withMembers(OWNER);
 
@@ -105,45 +111,41 @@ class MetadataDeltaTest {
                 delta(
                         version(1, "a"),
                         new NodeMetadata(
-                                2,
-                                new TreeMap<>(),
-                                List.of(),
-                                List.of(held("a"), local),
-                                List.of())));
+                                2, LABELS, List.of(), List.of(held("a"), local), List.of())));
 
         assertThat(known(node)).isEqualTo(version(2, "a"));
         assertThat(node.rejections).containsExactly(DropReason.INVALID_INSTANCE);
     }
 
     @Test
-    void aDeltaKeepsTheFieldsOfALaterRelease() {
-        Rumor.Metadata first = withUnknownField(whole(version(1, "a")));
-        Rumor.Metadata second = withUnknownField(whole(version(2, "b")));
+    void aDeltaKeepsTheRecordsOfALaterRelease() {
+        Rumor.Metadata first = withUnknownRecord(whole(version(1, "a")));
+        Rumor.Metadata second = withUnknownRecord(whole(version(2, "b")));
         node.receive(OWNER, first);
 
-        node.receive(OWNER, delta(first, second));
+        node.receive(OWNER, TestRecords.delta(first, second));
 
         assertThat(known(node)).isEqualTo(version(2, "b"));
     }
 
     @Test
     void aNodeReplacesAForgedDeltaInItsNameAndKeepsWhatItHolds() {
-        node.swim.setInstances(node.now, List.of(), List.of(held("a")), List.of());
+        node.setInstances(List.of(), List.of(held("a")), List.of());
 
-        node.receive(OWNER, new Rumor.MetadataDelta(SELF, 2, 7, 0, new byte[0], List.of()));
+        node.receive(OWNER, new Rumor.MetadataDelta(SELF, 2, 7, 0, List.of()));
 
-        assertThat(node.member(SELF).metadata()).contains(version(8, "a"));
+        assertThat(node.member(SELF).metadata().orElseThrow().version()).isEqualTo(8);
+        assertThat(node.member(SELF).held()).containsExactly(held("a"));
     }
 
     @Test
     void manyRemovalsDoNotHoldBackANewInstance() {
         for (int i = 0; i < 100; i++) {
-            node.swim.setInstances(node.now, List.of(), List.of(held("gone-" + i)), List.of());
+            node.setInstances(List.of(), List.of(held("gone-" + i)), List.of());
         }
         node.run(400);
 
-        node.swim.setInstances(
-                node.now, List.of(), List.of(held("gone-99"), held("new")), List.of());
+        node.setInstances(List.of(), List.of(held("gone-99"), held("new")), List.of());
         node.run(400);
 
         assertThat(node.member(SELF).held()).contains(held("new"));
@@ -154,18 +156,19 @@ class MetadataDeltaTest {
         List<HeldInstance> held = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
             held.add(held("new-" + i));
-            node.swim.setInstances(node.now, List.of(), held, List.of());
+            node.setInstances(List.of(), held, List.of());
         }
         held.add(new HeldInstance(held("other").instance(), Holding.ELSEWHERE, 2, true));
 
-        node.swim.setInstances(node.now, List.of(), held, List.of());
+        node.setInstances(List.of(), held, List.of());
 
         assertThat(node.member(SELF).held()).isEqualTo(held);
     }
 
-    private static Rumor.Metadata withUnknownField(Rumor.Metadata rumor) {
-        return new Rumor.Metadata(
-                OWNER, rumor.version(), Arrays.copyOf(rumor.content(), rumor.content().length + 3));
+    private static Rumor.Metadata withUnknownRecord(Rumor.Metadata rumor) {
+        ByteBuffer content = ByteBuffer.allocate(rumor.content().length + 3);
+        content.put(rumor.content()).put(new byte[] {31, 1, 7}); // kind 31, with one byte
+        return new Rumor.Metadata(OWNER, rumor.version(), content.array());
     }
 
     private static NodeMetadata known(TestNode node) {
@@ -199,13 +202,13 @@ class MetadataDeltaTest {
                                 ""));
             }
         }
-        return new NodeMetadata(version, new TreeMap<>(), own, held, links);
+        return new NodeMetadata(version, LABELS, own, held, links);
     }
 
     private static NodeMetadata version(long version, String... ids) {
         return new NodeMetadata(
                 version,
-                new TreeMap<>(),
+                LABELS,
                 List.of(),
                 Arrays.stream(ids).map(MetadataDeltaTest::held).toList(),
                 List.of());
@@ -217,17 +220,10 @@ class MetadataDeltaTest {
     }
 
     private static Rumor.Metadata whole(NodeMetadata metadata) {
-        return new Rumor.Metadata(OWNER, metadata.version(), MetadataCodec.encode(metadata));
+        return new Rumor.Metadata(OWNER, metadata.version(), TestRecords.encode(metadata));
     }
 
     private static Rumor delta(NodeMetadata from, NodeMetadata to) {
-        return delta(whole(from), whole(to));
-    }
-
-    private static Rumor delta(Rumor.Metadata from, Rumor.Metadata to) {
-        Parts before = Parts.of(from.content());
-        Parts after = Parts.of(to.content());
-        return after.delta(
-                to, from.version(), !after.hasHeadOf(before), after.changedSince(before));
+        return TestRecords.delta(whole(from), whole(to));
     }
 }

@@ -7,11 +7,11 @@ import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.catalog.records.TestRecords;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Message;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
@@ -338,7 +338,7 @@ class SyncTest {
                         .mapToObj(i -> Instance.of("shop", "i" + i, "h", 1).withMetadata(text))
                         .toList();
         NodeMetadata metadata = new NodeMetadata(1, new TreeMap<>(), instances);
-        return new Rumor.Metadata(owner, 1, MetadataCodec.encode(metadata));
+        return new Rumor.Metadata(owner, 1, TestRecords.encode(metadata));
     }
 
     /** Returns a node that knows A and B, and whose view equals that of A. */

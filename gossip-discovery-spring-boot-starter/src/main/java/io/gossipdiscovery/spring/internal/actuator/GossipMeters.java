@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.node.NodeReports;
+import io.gossipdiscovery.internal.node.NodeDiagnostics;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
@@ -202,7 +202,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     }
 
     private void bindRejections(MeterRegistry registry) {
-        for (String counter : NodeReports.counterNames()) {
+        for (String counter : NodeDiagnostics.counterNames()) {
             if (counter.startsWith(REJECTED)) {
                 counter("gossip.rejected", counter)
                         .tag("reason", counter.substring(REJECTED.length()))

@@ -3,9 +3,9 @@ package io.gossipdiscovery.spring.internal.node;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.config.StartFailedException;
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.NodeReports;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -124,7 +124,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     @Override
     public Catalog catalog() {
         RunningNode node = latest;
-        return node == null ? NodeReports.EMPTY_CATALOG : node.catalog();
+        return node == null ? CatalogSnapshot.empty() : node.catalog();
     }
 
     @Override

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
@@ -79,7 +79,7 @@ class StatusAtShutdownTest {
         return List.copyOf(announced.changes);
     }
 
-    static class Announced implements SwimListener, NodeStarter {
+    static class Announced implements MemberListener, NodeStarter {
         final Queue<InstanceStatus> changes = new ConcurrentLinkedQueue<>();
         volatile InstanceStatus last;
 

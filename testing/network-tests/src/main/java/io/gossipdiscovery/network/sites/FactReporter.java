@@ -5,7 +5,7 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.catalog.Router;
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.ServiceName;
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Turns the changes of one node's members and catalog into facts. */
-final class FactReporter implements SwimListener {
+final class FactReporter implements MemberListener {
     private final String site;
     private final int node;
     private final Consumer<Fact> output;

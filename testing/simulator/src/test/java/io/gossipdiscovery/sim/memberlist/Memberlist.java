@@ -1,8 +1,8 @@
 package io.gossipdiscovery.sim.memberlist;
 
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -37,7 +37,7 @@ final class Memberlist implements Protocol {
     private final Settings settings;
     private final RandomGenerator random;
     private final Outbox outbox;
-    private final SwimListener listener;
+    private final MemberListener listener;
     private final Timers timers = new Timers();
     private final BroadcastQueue broadcasts;
     private final Awareness awareness;
@@ -52,7 +52,7 @@ final class Memberlist implements Protocol {
             NodeId self,
             RandomGenerator random,
             Outbox outbox,
-            SwimListener listener) {
+            MemberListener listener) {
         this.model = model;
         this.settings = model.settings();
         this.random = random;

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.sim.memberlist;
 
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.sim.Protocol;
 
@@ -34,7 +34,7 @@ public final class MemberlistModel implements Protocol.Factory {
             NodeConfig config,
             RandomGenerator random,
             Outbox outbox,
-            SwimListener listener) {
+            MemberListener listener) {
         return new Memberlist(this, self, random, outbox, listener);
     }
 

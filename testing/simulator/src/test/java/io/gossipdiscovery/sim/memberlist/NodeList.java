@@ -2,8 +2,8 @@ package io.gossipdiscovery.sim.memberlist;
 
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.swim.message.Rumor;
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
@@ -26,7 +26,7 @@ final class NodeList {
     private final Settings settings;
     private final Timers timers;
     private final RandomGenerator random;
-    private final SwimListener listener;
+    private final MemberListener listener;
     private final MetadataStore metadataStore;
     private final BroadcastQueue broadcasts = new BroadcastQueue();
     private final Awareness awareness;
@@ -40,7 +40,7 @@ final class NodeList {
             NodeId id,
             Timers timers,
             RandomGenerator random,
-            SwimListener listener,
+            MemberListener listener,
             Awareness awareness) {
         this.settings = model.settings();
         this.timers = timers;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
+import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.internal.common.Limits;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -55,7 +55,7 @@ public final class InstanceQuota {
     public static double sizeOf(Instance instance) {
         double size =
                 Math.max(
-                        MetadataCodec.size(new HeldInstance(instance, Holding.ELSEWHERE, 1, false))
+                        RecordCodec.size(new HeldInstance(instance, Holding.ELSEWHERE, 1, false))
                                 / ORDINARY_BYTES,
                         instance.metadata().size() / ORDINARY_ENTRIES);
         // Sizes are multiples of 1/64, so that adding and subtracting them causes no rounding

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
-import io.gossipdiscovery.internal.swim.membership.InstanceHostValidator;
+import io.gossipdiscovery.internal.catalog.records.InstanceHostValidator;
 import io.gossipdiscovery.model.Address;
 
 import java.net.InetAddress;

@@ -4,7 +4,10 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
+import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.report.Query;
+import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 
@@ -91,12 +94,17 @@ final class DebugCommand extends ClusterCommand {
                         ExplainCommand.explain(cluster, view, member));
             }
         }
-        cluster.ask(view.live(), (reader, node) -> reader.details(node, node))
-                .forEach(
-                        (node, report) ->
-                                report.ifPresent(
-                                        it -> parts.put("node " + node, Answer.of(it.history()))));
+        cluster.ask(view.live(), DebugCommand::describe)
+                .forEach((node, lines) -> parts.put("node " + node, Answer.of(lines)));
         return parts;
+    }
+
+    /** Returns a node's history of itself, followed by its settings, health and counters. */
+    private static List<String> describe(NodeClient reader, Address node) throws IOException {
+        List<String> lines = new ArrayList<>();
+        reader.query(node, new Query.Details(node)).ifPresent(it -> lines.addAll(it.lines()));
+        lines.addAll(reader.query(node, new Query.Report()).lines());
+        return lines;
     }
 
     private static List<String> about(NodeConfig config) {

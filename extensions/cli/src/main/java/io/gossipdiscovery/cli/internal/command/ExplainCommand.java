@@ -10,6 +10,7 @@ import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.internal.common.SimilarNames;
 import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.internal.report.MemberDetails;
+import io.gossipdiscovery.internal.report.Query;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -144,7 +145,8 @@ final class ExplainCommand extends ClusterCommand {
     private static Map<Address, Optional<MemberDetails>> reports(
             ClusterClient cluster, ClusterView view, Address address) throws InterruptedException {
         List<Address> others = view.live().stream().filter(it -> !it.equals(address)).toList();
-        return cluster.ask(others, (reader, node) -> reader.details(node, address));
+        return cluster.ask(
+                others, (reader, node) -> reader.query(node, new Query.Details(address)));
     }
 
     static Answer explain(ClusterClient cluster, ClusterView view, Member member)
@@ -198,6 +200,6 @@ final class ExplainCommand extends ClusterCommand {
     }
 
     private static List<String> history(Optional<MemberDetails> report) {
-        return report.map(MemberDetails::history).orElse(List.of());
+        return report.map(MemberDetails::lines).orElse(List.of());
     }
 }

@@ -2,8 +2,8 @@ package io.gossipdiscovery.cli.internal.command;
 
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
-import io.gossipdiscovery.internal.report.MemberDetails;
-import io.gossipdiscovery.internal.report.MemberDetails.Traffic;
+import io.gossipdiscovery.internal.report.Query;
+import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.ProblemKind;
@@ -42,9 +42,9 @@ final class ReachCommand extends ClusterCommand {
      * One node's traffic reports, keyed by peer address, and the {@link System#nanoTime} at which
      * they were received.
      */
-    private record Snapshot(long nanos, Map<Address, MemberDetails> reports) {
-        private long time(Address other, Function<MemberDetails, @Nullable Duration> age) {
-            MemberDetails report = reports.get(other);
+    private record Snapshot(long nanos, Map<Address, MemberTraffic> reports) {
+        private long time(Address other, Function<MemberTraffic, @Nullable Duration> age) {
+            MemberTraffic report = reports.get(other);
             Duration elapsed = report == null ? null : age.apply(report);
             return elapsed == null ? NEVER : nanos - elapsed.toNanos();
         }
@@ -69,8 +69,8 @@ final class ReachCommand extends ClusterCommand {
         Map<Address, Snapshot> sent = snapshots(cluster, nodes);
         Thread.sleep(PAUSE_MILLIS);
         Map<Address, Snapshot> received = snapshots(cluster, sent.keySet());
-        PacketLoss udp = compare(sent, received, MemberDetails::udp, false);
-        PacketLoss tcp = compare(sent, received, MemberDetails::tcp, true);
+        PacketLoss udp = compare(sent, received, MemberTraffic::udp, false);
+        PacketLoss tcp = compare(sent, received, MemberTraffic::tcp, true);
 
         List<String> text = new ArrayList<>();
         udp.summary().forEach(line -> text.add("No UDP " + line));
@@ -96,8 +96,9 @@ final class ReachCommand extends ClusterCommand {
         return cluster.ask(
                 nodes,
                 (reader, node) -> {
-                    Map<Address, MemberDetails> reports = new HashMap<>();
-                    reader.details(node).forEach(it -> reports.put(it.member().address(), it));
+                    Map<Address, MemberTraffic> reports = new HashMap<>();
+                    reader.query(node, new Query.Traffic())
+                            .forEach(it -> reports.put(it.member().address(), it));
                     return new Snapshot(System.nanoTime(), reports);
                 });
     }
@@ -111,7 +112,7 @@ final class ReachCommand extends ClusterCommand {
     private static PacketLoss compare(
             Map<Address, Snapshot> sent,
             Map<Address, Snapshot> received,
-            Function<MemberDetails, Traffic> transport,
+            Function<MemberTraffic, MemberTraffic.Ages> transport,
             boolean keepsConnections) {
         PacketLoss loss = new PacketLoss();
         for (Map.Entry<Address, Snapshot> from : sent.entrySet()) {

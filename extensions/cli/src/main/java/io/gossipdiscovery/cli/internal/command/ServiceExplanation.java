@@ -6,9 +6,8 @@ import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
-import io.gossipdiscovery.internal.node.NodeReports;
 import io.gossipdiscovery.internal.report.EndedInstance;
-import io.gossipdiscovery.internal.report.MemberDetails;
+import io.gossipdiscovery.internal.report.Query;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -61,20 +60,16 @@ final class ServiceExplanation {
                 routes.values().stream().flatMap(List::stream).distinct().toList();
         Set<Address> owners =
                 called.stream().map(it -> it.node().address()).collect(Collectors.toSet());
-        Map<Address, List<String>> reports =
+        Map<Address, List<Instance.Key>> reports =
                 cluster.ask(
                         owners,
-                        (reader, node) ->
-                                reader.details(node, node)
-                                        .map(MemberDetails::history)
-                                        .orElse(List.of()));
+                        (reader, node) -> reader.query(node, new Query.Report()).unreachable());
         unreachable =
                 called.stream()
                         .filter(
                                 it ->
                                         reports.getOrDefault(it.node().address(), List.of())
-                                                .contains(
-                                                        NodeReports.unreachableLine(it.instance())))
+                                                .contains(it.instance().key()))
                         .map(CatalogEntry::instance)
                         .distinct()
                         .toList();

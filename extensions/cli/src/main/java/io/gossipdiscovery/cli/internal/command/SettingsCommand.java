@@ -3,7 +3,8 @@ package io.gossipdiscovery.cli.internal.command;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.Table;
-import io.gossipdiscovery.internal.node.NodeReports;
+import io.gossipdiscovery.internal.report.NodeReport;
+import io.gossipdiscovery.internal.report.Query;
 import io.gossipdiscovery.internal.report.SettingsComparison;
 import io.gossipdiscovery.model.Address;
 
@@ -27,17 +28,15 @@ final class SettingsCommand extends ClusterCommand {
     }
 
     static Answer compare(ClusterClient cluster, ClusterView view) throws InterruptedException {
-        SortedMap<String, List<String>> answers = new TreeMap<>();
-        cluster.ask(view.live(), (reader, node) -> reader.details(node, node))
-                .forEach(
-                        (node, report) ->
-                                report.ifPresent(it -> answers.put(node.toString(), it.history())));
+        SortedMap<String, NodeReport> answers = new TreeMap<>();
+        cluster.ask(view.live(), (reader, node) -> reader.query(node, new Query.Report()))
+                .forEach((node, report) -> answers.put(node.toString(), report));
         List<String> missing =
                 view.live().stream()
                         .map(Address::toString)
                         .filter(node -> !answers.containsKey(node))
                         .toList();
-        SettingsComparison settings = NodeReports.compareSettings(answers, missing);
+        SettingsComparison settings = SettingsComparison.of(answers, missing);
         return new Answer(
                 settings.differences().isEmpty() && missing.isEmpty(), settings, text(settings));
     }

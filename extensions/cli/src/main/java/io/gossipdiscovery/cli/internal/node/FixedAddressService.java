@@ -1,9 +1,9 @@
 package io.gossipdiscovery.cli.internal.node;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.catalog.records.InstanceHostValidator;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.swim.membership.InstanceHostValidator;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Holding;

@@ -6,6 +6,8 @@ import com.google.gson.JsonParser;
 
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
 import io.gossipdiscovery.internal.report.MemberDetails;
+import io.gossipdiscovery.internal.report.NodeReport;
+import io.gossipdiscovery.internal.report.Query;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.PacketReader;
@@ -35,11 +37,16 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /** What the command line prints contains no key, and no control character that a node has sent. */
 class TerminalTest {
@@ -145,23 +152,35 @@ class TerminalTest {
     }
 
     private ByteBuffer answer(Packet request) {
-        MemberDetails.Traffic none = new MemberDetails.Traffic(null, null);
         Message answer =
                 request.message() instanceof Message.ViewRequest && !sendsOnlyDetails
                         ? new Message.View(0, true)
-                        : new Message.Details(
-                                List.of(
-                                        new MemberDetails(
-                                                node,
-                                                MemberStatus.ALIVE,
-                                                none,
-                                                none,
-                                                List.of(HOSTILE))));
+                        : new Message.QueryReply(0, true, hostileAnswer(request.message()));
         PacketWriter writer = new PacketWriter("test", 4096);
         int version = versions.highestCommon(request.header().spoken());
         writer.begin(
                 new Packet.Header(version, versions, node, request.sender().generation()), answer);
         writer.add(RumorCodec.encode(new Rumor.Alive(node, 1)));
         return writer.finish();
+    }
+
+    private byte[] hostileAnswer(Message request) {
+        Query<?> query =
+                request instanceof Message.Query it
+                        ? Query.decode(it.content()).orElseThrow()
+                        : null;
+        if (query instanceof Query.Details it) {
+            MemberDetails.Step step = new MemberDetails.Step(Instant.EPOCH, false, HOSTILE);
+            return it.encodeAnswer(
+                    Optional.of(new MemberDetails(node, MemberStatus.ALIVE, List.of(step))));
+        }
+        if (query instanceof Query.Report it) {
+            return it.encodeAnswer(
+                    new NodeReport(
+                            new TreeMap<>(Map.of("version", HOSTILE)),
+                            List.of(),
+                            List.of(HOSTILE)));
+        }
+        return HOSTILE.getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.sites.internal.link;
 
-import io.gossipdiscovery.internal.swim.message.InstanceCodec;
+import io.gossipdiscovery.internal.catalog.records.InstanceCodec;
 import io.gossipdiscovery.model.Instance;
 
 import java.nio.ByteBuffer;

@@ -8,17 +8,20 @@ import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.bridge.internal.registry.Registry;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
+import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
+import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.swim.membership.ReceivedMetadata;
-import io.gossipdiscovery.internal.swim.message.MetadataCodec;
+import io.gossipdiscovery.internal.swim.message.MemberMetadata;
+import io.gossipdiscovery.internal.swim.message.MetadataRecord;
 import io.gossipdiscovery.internal.swim.message.Rumor;
-import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.internal.swim.message.WireVersions;
+import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.sites.internal.link.InstanceGroups;
 import io.gossipdiscovery.sites.internal.link.SiteSettings.LinkSettings;
 
@@ -101,12 +104,16 @@ class EntrancesTest {
 
     private static boolean isKeptByAMember(Instance instance, RunningNode owner) {
         NodeId id = owner.self();
-        byte[] content =
-                MetadataCodec.encode(new NodeMetadata(1, new TreeMap<>(), List.of(instance)));
-        Address member = id.address().withPort(1);
-        return !ReceivedMetadata.read(new Rumor.Metadata(id, 1, content), member, reason -> {})
-                .instances()
-                .isEmpty();
+        List<MetadataRecord> records =
+                new RecordEncoder(new TreeMap<>())
+                        .encode(List.of(instance), List.of(), List.of(), List.of());
+        Rumor.Metadata sent = new MemberMetadata(1, WireVersions.CURRENT, records).toRumor(id);
+        MemberDecoder member = new MemberDecoder(id.address().withPort(1), call -> {});
+        member.snapshotChanged(
+                null,
+                new MemberSnapshot(
+                        id, MemberStatus.ALIVE, 1, MemberMetadata.read(sent), false, false, false));
+        return !member.members().get(0).instances().isEmpty();
     }
 
     private static void checkAsHost(RunningNode node, String host, boolean isAllowed) {

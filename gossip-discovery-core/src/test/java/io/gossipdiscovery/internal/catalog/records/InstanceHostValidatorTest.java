@@ -1,4 +1,4 @@
-package io.gossipdiscovery.internal.swim.membership;
+package io.gossipdiscovery.internal.catalog.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

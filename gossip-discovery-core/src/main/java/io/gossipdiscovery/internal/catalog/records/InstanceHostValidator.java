@@ -1,4 +1,4 @@
-package io.gossipdiscovery.internal.swim.membership;
+package io.gossipdiscovery.internal.catalog.records;
 
 import io.gossipdiscovery.internal.common.UrlParts;
 import io.gossipdiscovery.model.Address;

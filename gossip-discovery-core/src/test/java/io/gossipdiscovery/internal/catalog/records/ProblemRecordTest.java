@@ -1,9 +1,11 @@
-package io.gossipdiscovery.internal.swim.message;
+package io.gossipdiscovery.internal.catalog.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.swim.TestNode;
+import io.gossipdiscovery.internal.swim.message.MemberMetadata;
+import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.ProblemKind;
@@ -39,18 +41,12 @@ class ProblemRecordTest {
 
     @Test
     void aDeltaAddsAndRemovesProblems() {
-        var before = MetadataCodec.Parts.of(encode(List.of(OPEN)));
-        byte[] content = encode(List.of(FULL));
-        var after = MetadataCodec.Parts.of(content);
+        Rumor.Metadata before = new Rumor.Metadata(TestNode.SELF, 1, encode(List.of(OPEN, FULL)));
+        Rumor.Metadata after = new Rumor.Metadata(TestNode.SELF, 2, encode(List.of(OPEN)));
 
-        Rumor.MetadataDelta delta =
-                after.delta(
-                        new Rumor.Metadata(TestNode.SELF, 2, content),
-                        1,
-                        false,
-                        after.changedSince(before));
+        MemberMetadata result = MemberMetadata.read(before).apply(TestRecords.delta(before, after));
 
-        assertThat(before.apply(delta)).isEqualTo(content);
+        assertThat(result.toRumor(TestNode.SELF).content()).isEqualTo(after.content());
     }
 
     @Test
@@ -74,11 +70,11 @@ class ProblemRecordTest {
     }
 
     private static byte[] encode(List<NodeProblem> problems) {
-        return MetadataCodec.encode(
+        return TestRecords.encode(
                 new NodeMetadata(1, new TreeMap<>(), List.of(), List.of(), List.of(), problems));
     }
 
     private List<NodeProblem> decode(byte[] content) {
-        return MetadataCodec.decode(1, content, dropped::add).problems();
+        return TestRecords.decode(1, content, dropped::add).problems();
     }
 }

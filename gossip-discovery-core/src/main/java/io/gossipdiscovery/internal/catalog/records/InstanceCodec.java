@@ -1,14 +1,21 @@
-package io.gossipdiscovery.internal.swim.message;
+package io.gossipdiscovery.internal.catalog.records;
 
 import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.swim.message.Codec;
+import io.gossipdiscovery.internal.swim.message.DropReason;
+import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+
+import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Converts an instance to and from bytes. The same format is used wherever an instance is sent: in
@@ -19,7 +26,7 @@ import java.util.function.Consumer;
  * {@link Codec#hasRemaining} says that the sender has written it.
  */
 public final class InstanceCodec {
-    static final Instance ANY_INSTANCE = Instance.of("service", "id", "host", 0);
+    public static final Instance ANY_INSTANCE = Instance.of("service", "id", "host", 0);
     private static final Instance.Remote ANY_REMOTE = new Instance.Remote("site", false, false, 0);
 
     private InstanceCodec() {}
@@ -43,7 +50,7 @@ public final class InstanceCodec {
             for (int count = 0; in.hasRemaining(); count++) {
                 Codec.check(count < max, DropReason.MALFORMED);
                 Codec group = in.nextGroup();
-                Codec.readOrDrop(() -> instances.add(read(group)), dropped);
+                readOrDrop(() -> read(group), dropped).ifPresent(instances::add);
             }
         } catch (InvalidPacketException e) {
             dropped.accept("the list of instances is too long or ends too early");
@@ -51,11 +58,23 @@ public final class InstanceCodec {
         return instances;
     }
 
-    static Instance readOrWrite(Codec codec, Instance instance) {
+    /** Decodes a value. If it is invalid, reports the reason instead of throwing. */
+    static <T> Optional<T> readOrDrop(Supplier<@Nullable T> read, Consumer<String> dropped) {
+        try {
+            return Optional.ofNullable(read.get());
+        } catch (IllegalArgumentException e) {
+            dropped.accept(String.valueOf(e.getMessage()));
+        } catch (InvalidPacketException e) {
+            dropped.accept("the bytes of an instance or a link are not valid");
+        }
+        return Optional.empty();
+    }
+
+    public static Instance readOrWrite(Codec codec, Instance instance) {
         return codec.group(group -> codec.isReading() ? read(group) : write(group, instance));
     }
 
-    private static Instance write(Codec out, Instance instance) {
+    static Instance write(Codec out, Instance instance) {
         out.name(instance.service());
         out.name(instance.id());
         out.group(group -> instance.remote().map(remote -> readOrWrite(group, remote)));
@@ -96,15 +115,15 @@ public final class InstanceCodec {
                 codec.count(remote.weight()));
     }
 
-    /**
-     * Reads only the service, id and site of an encoded instance. They are not validated, so that
-     * even an invalid instance has a key.
-     */
-    static RecordKey readKey(Codec in) {
-        String service = in.text("", Limits.NAME_BYTES);
-        String id = in.text("", Limits.NAME_BYTES);
-        Codec remote = in.nextGroup();
-        String site = remote.hasRemaining() ? remote.text("", Limits.NAME_BYTES) : "";
-        return RecordKey.ofInstance(service, site, id);
+    /** Moves a reader to the metadata of an instance, without validating the preceding fields. */
+    static Codec skipToMetadata(Codec in) {
+        for (int i = 0; i < 4; i++) {
+            in.nextGroup(); // the service, the id, the remote site and the host
+        }
+        in.port(0);
+        in.flag(false);
+        in.int8(0);
+        in.nextGroup(); // the version
+        return in;
     }
 }

@@ -1,4 +1,4 @@
-package io.gossipdiscovery.internal.swim.message;
+package io.gossipdiscovery.internal.catalog.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -30,22 +30,21 @@ class LinkRecordTest {
     @ValueSource(
             strings = {
                 "0165" + "0165" + "0000000000", // the other site is this one
-                "0155" + "0165" + "0000000000", // the other site is in upper case
-                "0175" + "00" + "0000000000", // this site has no name
-                "0175" + "0165" + "ffffffff0f" + "00000000", // the order is no int
-                "0175"
-                        + "0165"
+                "0165" + "0155" + "0000000000", // the other site is in upper case
+                "00" + "0175" + "0000000000", // this site has no name
+                "0165" + "0175" + "ffffffff0f" + "00000000", // the order is no int
+                "0165"
+                        + "0175"
                         + "000000"
                         + "ffffffffffffffff7f"
                         + "00", // the round trip is endless
-                "0175" + "0165" + "00" // the record ends too early
+                "0165" + "0175" + "00" // the record ends too early
             })
     void anInvalidLinkIsDropped(String fields) {
-        String record = "%02x02%s".formatted(1 + fields.length() / 2, fields);
+        String record = "03%02x%s".formatted(fields.length() / 2, fields);
 
         NodeMetadata metadata =
-                MetadataCodec.decode(
-                        1, HexFormat.of().parseHex("0101000001" + record), dropped::add);
+                TestRecords.decode(1, HexFormat.of().parseHex("0101" + record), dropped::add);
 
         assertThat(metadata.links()).isEmpty();
         assertThat(dropped).hasSize(1);
@@ -72,7 +71,7 @@ class LinkRecordTest {
                         held,
                         links(SiteLink.MAX_LINKS, piece.repeat(5000)));
 
-        assertThat(MetadataCodec.decode(1, MetadataCodec.encode(metadata), dropped::add))
+        assertThat(TestRecords.decode(1, TestRecords.encode(metadata), dropped::add))
                 .isEqualTo(metadata);
     }
 

@@ -1,0 +1,125 @@
+package io.gossipdiscovery.internal.catalog.records;
+
+import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.swim.message.MemberMetadata;
+import io.gossipdiscovery.internal.swim.message.MetadataRecord;
+import io.gossipdiscovery.internal.swim.message.RecordKey;
+import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.model.NodeProblem;
+import io.gossipdiscovery.model.SiteLink;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** The values of one member's valid records, which follow the member's metadata as it changes. */
+final class DecodedRecords {
+    private static final Comparator<HeldInstance> HELD_ORDER =
+            Comparator.comparing(HeldInstance::key, HeldInstance.ORDER);
+
+    private final NavigableMap<RecordKey, Object> values = new TreeMap<>();
+
+    /**
+     * The held instances among the values. They stay sorted between changes, so sorting them again
+     * takes only one pass.
+     */
+    private final List<HeldInstance> held = new ArrayList<>();
+
+    private @Nullable MemberMetadata source;
+    private @Nullable NodeMetadata result;
+
+    /**
+     * Decodes the records that have changed since the previous call, and returns all values.
+     *
+     * @param dropped gets the reason for each record that is left out
+     */
+    NodeMetadata update(
+            MemberMetadata metadata, InstanceHostValidator validator, Consumer<String> dropped) {
+        if (result != null && metadata == source) {
+            return result;
+        }
+        Set<Object> replaced = Collections.newSetFromMap(new IdentityHashMap<>());
+        List<HeldInstance> added = new ArrayList<>();
+        boolean isHeldChanged = false;
+        for (MemberMetadata.Difference change : metadata.changesSince(source)) {
+            isHeldChanged |= change.key().kind() == RecordCodec.HELD_INSTANCE;
+            replaced.add(values.remove(change.key()));
+            Object value = change.after() == null ? null : read(change.after(), validator, dropped);
+            if (value != null) {
+                values.put(change.key(), value);
+            }
+            if (value instanceof HeldInstance instance) {
+                added.add(instance);
+            }
+        }
+        List<HeldInstance> validHeld = result == null ? List.of() : result.held();
+        if (isHeldChanged) {
+            held.removeIf(replaced::contains);
+            held.addAll(added);
+            held.sort(HELD_ORDER);
+            validHeld = distinct(held, HeldInstance::key, 2 * Limits.HELD_INSTANCES, dropped);
+        }
+        List<SiteLink> links = valuesOf(RecordCodec.LINK, SiteLink.class);
+        links.sort(Comparator.comparing(SiteLink::site));
+        List<RecordCodec.Labels> labels = valuesOf(RecordCodec.LABELS, RecordCodec.Labels.class);
+        List<Instance> instances = valuesOf(RecordCodec.INSTANCE, Instance.class);
+        List<NodeProblem> problems = valuesOf(RecordCodec.PROBLEM, NodeProblem.class);
+        source = metadata;
+        result =
+                new NodeMetadata(
+                        metadata.version(),
+                        labels.isEmpty() ? Collections.emptySortedMap() : labels.get(0).entries(),
+                        distinct(instances, Instance::key, Limits.INSTANCES, dropped),
+                        validHeld,
+                        distinct(links, SiteLink::site, Limits.LINKS, dropped),
+                        distinct(problems, NodeProblem::kind, problems.size(), dropped));
+        return result;
+    }
+
+    private static @Nullable Object read(
+            MetadataRecord record, InstanceHostValidator validator, Consumer<String> dropped) {
+        Optional<Object> value = RecordCodec.decode(record, dropped);
+        // This node has checked its own instances when they were registered.
+        Optional<String> problem =
+                value.filter(it -> record.source() == null)
+                        .flatMap(RecordCodec::announcedInstance)
+                        .flatMap(validator::problem);
+        problem.ifPresent(dropped);
+        return problem.isPresent() ? null : value.orElse(null);
+    }
+
+    private <T> List<T> valuesOf(int kind, Class<T> type) {
+        List<T> list = new ArrayList<>();
+        values.subMap(new RecordKey(kind, 0), new RecordKey(kind + 1, 0))
+                .forEach((key, value) -> list.add(type.cast(value)));
+        return list;
+    }
+
+    /** Keeps the first value with each name, up to a limit. */
+    private static <T> List<T> distinct(
+            List<T> all, Function<T, Object> name, int limit, Consumer<String> dropped) {
+        Map<Object, T> kept = new LinkedHashMap<>();
+        for (T value : all) {
+            if (kept.size() == limit) {
+                dropped.accept("there are more than " + limit + " records of one kind");
+            } else if (kept.putIfAbsent(name.apply(value), value) != null) {
+                dropped.accept(name.apply(value) + " is announced twice");
+            }
+        }
+        return List.copyOf(kept.values());
+    }
+}

@@ -1,0 +1,121 @@
+package io.gossipdiscovery.internal.catalog.records;
+
+import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.swim.message.MetadataRecord;
+import io.gossipdiscovery.internal.swim.message.RecordKey;
+import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.NodeProblem;
+import io.gossipdiscovery.model.SiteLink;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.stream.IntStream;
+
+/**
+ * Turns what this node announces into records. An instance keeps the key of its record for as long
+ * as it is announced, so a change affects only that record, and only that one is encoded again. Not
+ * thread-safe.
+ */
+public final class RecordEncoder {
+    /**
+     * The bytes that the key and the length of a record count against {@link Limits#OWN_BYTES}. A
+     * fixed number makes the check independent of earlier registrations.
+     */
+    private static final int FRAME_BYTES = 8;
+
+    private final List<MetadataRecord> labels;
+    private Map<Instance.Key, MetadataRecord> ownRecords = Map.of();
+    private Map<Instance.Key, MetadataRecord> heldRecords = Map.of();
+
+    public RecordEncoder(SortedMap<String, String> labels) {
+        this.labels =
+                labels.isEmpty()
+                        ? List.of()
+                        : encodeAll(RecordCodec.LABELS, List.of(new RecordCodec.Labels(labels)));
+    }
+
+    /** Returns the records with which the node starts. */
+    public List<MetadataRecord> first() {
+        return labels;
+    }
+
+    /**
+     * Returns all records of the node, sorted by their keys.
+     *
+     * @param instances the node's own instances, in the order of their registration
+     * @param held the instances of other processes. The caller must enforce their size limits
+     * @throws IllegalArgumentException if the own instances and links are too many or too large
+     */
+    public List<MetadataRecord> encode(
+            List<Instance> instances,
+            List<HeldInstance> held,
+            List<SiteLink> links,
+            List<NodeProblem> problems) {
+        Limits.check("a node", instances.size(), "instances", Limits.INSTANCES);
+        Limits.check("a node", links.size(), "links", Limits.LINKS);
+        Map<Instance.Key, MetadataRecord> own = encodeOwn(instances);
+        List<MetadataRecord> records = new ArrayList<>(labels);
+        records.addAll(own.values());
+        records.addAll(encodeAll(RecordCodec.LINK, links));
+        if (records.stream().mapToInt(it -> it.value().length + FRAME_BYTES).sum()
+                > Limits.OWN_BYTES) {
+            throw new IllegalArgumentException(
+                    "The metadata of all instances and links of this node is larger than "
+                            + Limits.OWN_BYTES
+                            + " bytes. Register fewer instances or less metadata.");
+        }
+        ownRecords = own;
+        heldRecords = encodeHeld(held);
+        records.addAll(heldRecords.values());
+        records.addAll(encodeAll(RecordCodec.PROBLEM, problems));
+        records.sort(Comparator.comparing(MetadataRecord::key));
+        return records;
+    }
+
+    /** Gives the instances ascending numbers, which tell other nodes their order. */
+    private Map<Instance.Key, MetadataRecord> encodeOwn(List<Instance> instances) {
+        Map<Instance.Key, MetadataRecord> next = new LinkedHashMap<>();
+        long number = -1;
+        for (Instance instance : instances) {
+            MetadataRecord last = ownRecords.get(instance.key());
+            number = Math.max(number + 1, last == null ? 0 : last.key().number());
+            next.put(instance.key(), encode(RecordCodec.INSTANCE, number, instance, last));
+        }
+        return next;
+    }
+
+    /** Gives a new instance the lowest free number, so that the keys stay short. */
+    private Map<Instance.Key, MetadataRecord> encodeHeld(List<HeldInstance> instances) {
+        BitSet used = new BitSet();
+        heldRecords.values().forEach(it -> used.set((int) it.key().number()));
+        Map<Instance.Key, MetadataRecord> next = new LinkedHashMap<>();
+        for (HeldInstance held : instances) {
+            MetadataRecord last = heldRecords.get(held.key());
+            int number = last == null ? used.nextClearBit(0) : (int) last.key().number();
+            used.set(number);
+            next.put(held.key(), encode(RecordCodec.HELD_INSTANCE, number, held, last));
+        }
+        return next;
+    }
+
+    private static MetadataRecord encode(
+            int kind, long number, Object value, @Nullable MetadataRecord last) {
+        return last != null && last.key().number() == number && value.equals(last.source())
+                ? last
+                : RecordCodec.encode(new RecordKey(kind, number), value);
+    }
+
+    private static List<MetadataRecord> encodeAll(int kind, List<?> values) {
+        return IntStream.range(0, values.size())
+                .mapToObj(i -> RecordCodec.encode(new RecordKey(kind, i), values.get(i)))
+                .toList();
+    }
+}

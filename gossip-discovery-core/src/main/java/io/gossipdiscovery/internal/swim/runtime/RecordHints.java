@@ -1,0 +1,39 @@
+package io.gossipdiscovery.internal.swim.runtime;
+
+import io.gossipdiscovery.internal.swim.message.MemberMetadata;
+import io.gossipdiscovery.internal.swim.message.MetadataRecord;
+
+import java.util.List;
+
+/**
+ * What the protocol needs to know about records, whose bytes it does not read. The methods are pure
+ * functions, and must accept invalid records and unknown kinds.
+ */
+public interface RecordHints {
+    /** Estimates the heap bytes that the decoded form of a record needs. */
+    int decodedBytes(MetadataRecord record);
+
+    /**
+     * Returns whether a change of one of this node's records is urgent, so that a more generous
+     * rate limit applies to it.
+     */
+    boolean isUrgent(MemberMetadata.Difference change);
+
+    /**
+     * Returns whether a node announces this kind of record on behalf of others. They all share the
+     * node's rate limit, so the protocol caps the delay of such a change.
+     */
+    boolean isForOthers(int kind);
+
+    /**
+     * Returns whether a member with this metadata has yet to announce anything of use. Its next
+     * change is then part of its arrival, which is not gossiped while many nodes are joining.
+     */
+    boolean isStarting(MemberMetadata metadata);
+
+    /**
+     * Returns the names of the applications that a member runs. If a process runs none of those of
+     * its predecessor at the same address, it does not inherit the predecessor's failures.
+     */
+    List<String> applications(MemberMetadata metadata);
+}

@@ -1,0 +1,130 @@
+package io.gossipdiscovery.internal.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.internal.swim.message.FailureEvidence;
+import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/** The bytes of the queries of read-only clients and of their answers. */
+class QueryTest {
+    private static final NodeId NODE =
+            new NodeId(Address.parse("10.0.0.1:7946"), 0x0102030405060708L);
+    private static final String NODE_BYTES = "040a0000011f0a0102030405060708";
+    private static final String NEW_FIELD = "ff0203";
+
+    @Test
+    void eachQueryHasItsBytes() {
+        Map<Query<?>, String> queries =
+                Map.of(
+                        new Query.Traffic(), "0100",
+                        new Query.Details(NODE.address()), "0207040a0000011f0a",
+                        new Query.Ended(), "0300",
+                        new Query.Report(), "0400");
+
+        queries.forEach(
+                (query, hex) -> {
+                    assertThat(query.encode()).isEqualTo(bytes(hex));
+                    assertThat(Query.decode(bytes(hex))).contains(query);
+                });
+    }
+
+    @Test
+    void aQueryOfALaterReleaseOrAMalformedOneIsUnknown() {
+        assertThat(Query.decode(bytes("c8" + group(NEW_FIELD)))).isEmpty();
+        assertThat(Query.decode(bytes("020104"))).isEmpty();
+        assertThat(Query.decode(new byte[0])).isEmpty();
+    }
+
+    @Test
+    void trafficHasItsBytesAndCanGetFields() {
+        MemberTraffic.Ages ages = new MemberTraffic.Ages(null, Duration.ofMillis(1));
+
+        assertFormat(
+                new Query.Traffic(),
+                List.of(new MemberTraffic(NODE, ages, ages)),
+                more -> "01" + group(NODE_BYTES + group("0002" + more).repeat(2) + more));
+    }
+
+    @Test
+    void detailsHaveTheirBytesAndCanGetFields() {
+        MemberDetails.Step step = new MemberDetails.Step(Instant.ofEpochMilli(0x1122), true, "a");
+
+        assertFormat(
+                new Query.Details(NODE.address()),
+                Optional.of(new MemberDetails(NODE, MemberStatus.LEFT, List.of(step))),
+                more -> "01" + NODE_BYTES + "0301" + group("0000000000001122010161" + more) + more);
+        assertFormat(new Query.Details(NODE.address()), Optional.empty(), more -> "00" + more);
+    }
+
+    @Test
+    void aStatusOfALaterReleaseCountsAsSuspect() {
+        assertThat(
+                        new Query.Details(NODE.address())
+                                .decodeAnswer(bytes("01" + NODE_BYTES + "0900")))
+                .contains(Optional.of(new MemberDetails(NODE, MemberStatus.SUSPECT, List.of())));
+    }
+
+    @Test
+    void anEndedInstanceHasItsBytesAndCanGetFields() {
+        EndedInstance ended =
+                new EndedInstance(
+                        NODE,
+                        Instance.of("s", "s", "s", 8080).withVersion("s"),
+                        EndedInstance.Cause.DIED,
+                        Instant.ofEpochMilli(0x1122),
+                        FailureEvidence.FROZEN);
+        String instance = group("017301730001731f900000017300");
+
+        assertFormat(
+                new Query.Ended(),
+                List.of(ended),
+                more -> "01" + group(NODE_BYTES + instance + "0200000000000011220101" + more));
+    }
+
+    @Test
+    void aReportHasItsBytesAndCanGetFields() {
+        NodeReport report =
+                new NodeReport(
+                        new TreeMap<>(Map.of("k", "v")),
+                        List.of(new Instance.Key("s", "i")),
+                        List.of("n"));
+
+        assertFormat(
+                new Query.Report(),
+                report,
+                more -> "01016b0176" + "01" + group("01730169" + more) + "01016e" + more);
+    }
+
+    /** Checks an answer's bytes, which a function returns with further fields in each group. */
+    private static <A> void assertFormat(Query<A> query, A answer, UnaryOperator<String> hex) {
+        byte[] today = bytes(hex.apply(""));
+        assertThat(query.encodeAnswer(answer)).isEqualTo(today);
+        assertThat(query.decodeAnswer(today)).contains(answer);
+        assertThat(query.decodeAnswer(bytes(hex.apply(NEW_FIELD)))).contains(answer);
+        assertThat(query.decodeAnswer(Arrays.copyOf(today, today.length - 1))).isEmpty();
+    }
+
+    private static String group(String fields) {
+        return "%02x%s".formatted(fields.length() / 2, fields);
+    }
+
+    private static byte[] bytes(String hex) {
+        return HexFormat.of().parseHex(hex);
+    }
+}
