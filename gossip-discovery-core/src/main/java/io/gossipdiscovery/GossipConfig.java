@@ -1,10 +1,22 @@
 package io.gossipdiscovery;
 
+import static io.gossipdiscovery.internal.config.Setting.BYTES_PER_SECOND;
+import static io.gossipdiscovery.internal.config.Setting.DISSEMINATION_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.DISSEMINATION_MODE;
+import static io.gossipdiscovery.internal.config.Setting.FAN_OUT;
+import static io.gossipdiscovery.internal.config.Setting.FLAP_LIMIT;
+import static io.gossipdiscovery.internal.config.Setting.FROZEN_TIMEOUT;
+import static io.gossipdiscovery.internal.config.Setting.LIFELINES;
+import static io.gossipdiscovery.internal.config.Setting.PACKET_BYTES;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
+import static io.gossipdiscovery.internal.config.Setting.SUSPICION_CONFIRMATIONS;
+import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
+import static io.gossipdiscovery.internal.config.Setting.SYNC_INTERVAL;
+
 import io.gossipdiscovery.config.DisseminationMode;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.config.ProbeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
-import io.gossipdiscovery.internal.config.SuspicionConfig;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,11 +72,6 @@ public final class GossipConfig {
     public static final class Builder {
 
         private NodeConfig settings = NodeConfig.lan();
-
-        // The probe and suspicion settings depend on each other, so they are collected here and
-        // validated together in build().
-        private ProbeConfig probe = settings.probe();
-        private SuspicionConfig suspicion = settings.suspicion();
 
         private Builder() {}
 
@@ -158,19 +165,19 @@ public final class GossipConfig {
          * Sets the number of random members that get updates in each gossip round, from 1 to 16.
          */
         public Builder fanOut(int members) {
-            settings = settings.dissemination(it -> it.withFanOut(members));
+            settings = settings.with(FAN_OUT, members);
             return this;
         }
 
         /** Sets whether the node pushes updates, pulls them, or does both, which is the default. */
         public Builder disseminationMode(DisseminationMode mode) {
-            settings = settings.dissemination(it -> it.withMode(mode));
+            settings = settings.with(DISSEMINATION_MODE, mode);
             return this;
         }
 
         /** Sets the time between two gossip rounds, from 10 ms to 10 s. */
         public Builder disseminationInterval(Duration interval) {
-            settings = settings.dissemination(it -> it.withInterval(interval));
+            settings = settings.with(DISSEMINATION_INTERVAL, interval);
             return this;
         }
 
@@ -179,7 +186,7 @@ public final class GossipConfig {
          * with a small MTU.
          */
         public Builder packetBytes(int bytes) {
-            settings = settings.dissemination(it -> it.withPacketBytes(bytes));
+            settings = settings.with(PACKET_BYTES, bytes);
             return this;
         }
 
@@ -188,7 +195,7 @@ public final class GossipConfig {
          * Probes are never delayed.
          */
         public Builder bytesPerSecond(int bytes) {
-            settings = settings.dissemination(it -> it.withBytesPerSecond(bytes));
+            settings = settings.with(BYTES_PER_SECOND, bytes);
             return this;
         }
 
@@ -197,7 +204,7 @@ public final class GossipConfig {
          * ms to 10 min.
          */
         public Builder syncInterval(Duration interval) {
-            settings = settings.sync(it -> it.withInterval(interval));
+            settings = settings.with(SYNC_INTERVAL, interval);
             return this;
         }
 
@@ -206,7 +213,7 @@ public final class GossipConfig {
          * min.
          */
         public Builder probeInterval(Duration interval) {
-            probe = probe.withInterval(interval);
+            settings = settings.with(PROBE_INTERVAL, interval);
             return this;
         }
 
@@ -215,7 +222,7 @@ public final class GossipConfig {
          * interval. On a slow network, the node waits longer by itself.
          */
         public Builder probeTimeout(Duration timeout) {
-            probe = probe.withTimeout(timeout);
+            settings = settings.with(PROBE_TIMEOUT, timeout);
             return this;
         }
 
@@ -224,7 +231,7 @@ public final class GossipConfig {
          * 16. They close when a process ends, which reveals a crash immediately.
          */
         public Builder lifelines(int connections) {
-            probe = probe.withLifelines(connections);
+            settings = settings.with(LIFELINES, connections);
             return this;
         }
 
@@ -234,7 +241,7 @@ public final class GossipConfig {
          * the suspicion (Lifeguard §IV-B). It should cover an ordinary pause of the JVM.
          */
         public Builder suspicionMinimum(Duration timeout) {
-            suspicion = suspicion.withMinimum(timeout);
+            settings = settings.with(SUSPICION_MINIMUM, timeout);
             return this;
         }
 
@@ -243,7 +250,7 @@ public final class GossipConfig {
          * applies, from 0 to 16. With fewer confirmations, the suspect gets more time.
          */
         public Builder suspicionConfirmations(int nodes) {
-            suspicion = suspicion.withConfirmations(nodes);
+            settings = settings.with(SUSPICION_CONFIRMATIONS, nodes);
             return this;
         }
 
@@ -252,7 +259,7 @@ public final class GossipConfig {
          * paused process, is declared dead. It ranges from {@link #suspicionMinimum} to 1 h.
          */
         public Builder frozenTimeout(Duration timeout) {
-            suspicion = suspicion.withFrozenTimeout(timeout);
+            settings = settings.with(FROZEN_TIMEOUT, timeout);
             return this;
         }
 
@@ -262,7 +269,7 @@ public final class GossipConfig {
          * turns this off.
          */
         public Builder flapLimit(int failures) {
-            suspicion = suspicion.withFlapLimit(failures);
+            settings = settings.with(FLAP_LIMIT, failures);
             return this;
         }
 
@@ -272,7 +279,7 @@ public final class GossipConfig {
          * @throws IllegalArgumentException if two timings contradict each other
          */
         public GossipConfig build() {
-            return new GossipConfig(settings.probe(probe).suspicion(suspicion));
+            return new GossipConfig(settings.checked());
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.gossipdiscovery;
 
+import static io.gossipdiscovery.internal.config.Setting.DISSEMINATION_MODE;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -50,7 +52,7 @@ class GossipConfigTest {
         assertThat(config.seeds()).containsExactly("a:1");
         assertThat(config.labels()).containsExactly(entry("zone", "a"));
         assertThat(config.security().keyFile()).isEqualTo("key");
-        assertThat(config.dissemination().mode()).isEqualTo(DisseminationMode.PULL);
+        assertThat(config.get(DISSEMINATION_MODE)).isEqualTo(DisseminationMode.PULL);
         assertThat(config.sharedSettings())
                 .contains(
                         entry("dissemination.fan-out", "4"),

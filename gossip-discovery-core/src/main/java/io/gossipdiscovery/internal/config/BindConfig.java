@@ -2,9 +2,7 @@ package io.gossipdiscovery.internal.config;
 
 import io.gossipdiscovery.model.Address;
 
-import java.util.Map;
 import java.util.Objects;
-import java.util.SortedMap;
 
 /**
  * Where a node listens, and where others find it.
@@ -19,9 +17,9 @@ public record BindConfig(
         if (address == null || address.isBlank()) {
             throw new IllegalArgumentException("bind.address must not be empty");
         }
-        SettingChecks.checkBetween("bind.port", firstPort, 0, 65535);
-        SettingChecks.checkBetween("the last bind.port", lastPort, firstPort, 65535);
-        SettingChecks.checkBetween("advertise.port", advertisedPort, 0, 65535);
+        Setting.checkBetween("bind.port", firstPort, 0, 65535);
+        Setting.checkBetween("the last bind.port", lastPort, firstPort, 65535);
+        Setting.checkBetween("advertise.port", advertisedPort, 0, 65535);
         Objects.requireNonNull(advertisedAddress, "advertise.address");
     }
 
@@ -68,27 +66,5 @@ public record BindConfig(
     public boolean isLoopback() {
         return Address.of(address, 1).isLoopback()
                 && (advertisedAddress.isBlank() || Address.of(advertisedAddress, 1).isLoopback());
-    }
-
-    /** Returns the settings as text, keyed by names such as {@code bind.address}. */
-    SortedMap<String, String> toMap() {
-        return SettingChecks.toMap(
-                "bind",
-                Map.of(
-                        "address",
-                        address,
-                        "first-port",
-                        firstPort,
-                        "last-port",
-                        lastPort,
-                        "advertised-address",
-                        advertisedAddress,
-                        "advertised-port",
-                        advertisedPort));
-    }
-
-    @Override
-    public String toString() {
-        return toMap().toString();
     }
 }

@@ -1,11 +1,21 @@
 package io.gossipdiscovery.internal.config;
 
-import io.gossipdiscovery.config.DisseminationMode;
+import static io.gossipdiscovery.internal.config.Setting.FROZEN_TIMEOUT;
+import static io.gossipdiscovery.internal.config.Setting.JOIN_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_ATTEMPTS;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
+import static io.gossipdiscovery.internal.config.Setting.REJOIN_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
+import static io.gossipdiscovery.internal.config.Setting.SYNC_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.SYNC_QUIET;
+
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.model.NodeMetadata;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,7 +33,7 @@ import java.util.function.UnaryOperator;
  *         .cluster("shop")
  *         .bind("10.0.0.7", 7946)
  *         .seeds("10.0.0.8:7946", "seeds.example:7946")
- *         .probe(probe -> probe.withTimeout(Duration.ofMillis(300)));
+ *         .with(Setting.PROBE_TIMEOUT, Duration.ofMillis(300));
  * }</pre>
  */
 public record NodeConfig(
@@ -32,10 +42,7 @@ public record NodeConfig(
         List<String> seeds,
         SortedMap<String, String> labels,
         SecurityConfig security,
-        ProbeConfig probe,
-        SuspicionConfig suspicion,
-        DisseminationConfig dissemination,
-        SyncConfig sync) {
+        Map<Setting<?>, Object> tuning) {
 
     public NodeConfig {
         if (cluster == null
@@ -44,14 +51,11 @@ public record NodeConfig(
             throw new IllegalArgumentException(
                     "cluster must be a name of 1 to " + Limits.NAME_BYTES + " bytes");
         }
-        probe.checkTogether();
-        suspicion.checkTogether();
         Objects.requireNonNull(bind, "bind");
         seeds = List.copyOf(seeds);
         labels = Limits.checkMetadata("labels", labels);
         Objects.requireNonNull(security, "security");
-        Objects.requireNonNull(dissemination, "dissemination");
-        Objects.requireNonNull(sync, "sync");
+        tuning = Map.copyOf(tuning);
     }
 
     /**
@@ -65,33 +69,18 @@ public record NodeConfig(
                 List.of(),
                 new TreeMap<>(),
                 new SecurityConfig(SecurityMode.AUTO, List.of(), ""),
-                new ProbeConfig(Duration.ofSeconds(1), Duration.ofMillis(200), 3, 3, 8, 3),
-                suspicion(Duration.ofSeconds(2)),
-                new DisseminationConfig(
-                        3,
-                        Duration.ofMillis(15),
-                        Duration.ofMillis(100),
-                        3,
-                        1400,
-                        DisseminationMode.PUSH_PULL,
-                        256_000),
-                sync(Duration.ofMillis(300), Duration.ofSeconds(1), Duration.ofSeconds(2)));
+                Setting.defaults());
     }
 
     /** Returns settings for one machine, with shorter timeouts than {@link #lan()}. */
     public static NodeConfig local() {
-        return lan().probe(
-                        new ProbeConfig(Duration.ofMillis(500), Duration.ofMillis(150), 3, 3, 8, 3))
-                .suspicion(suspicion(Duration.ofMillis(1500)))
-                .sync(sync(Duration.ofMillis(200), Duration.ofMillis(500), Duration.ofSeconds(1)));
-    }
-
-    private static SuspicionConfig suspicion(Duration minimum) {
-        return new SuspicionConfig(minimum, 3, 3, Duration.ofSeconds(30), Duration.ofMinutes(5), 3);
-    }
-
-    private static SyncConfig sync(Duration quiet, Duration interval, Duration rejoinInterval) {
-        return new SyncConfig(quiet, interval, interval, rejoinInterval, Duration.ofHours(1));
+        return lan().with(PROBE_INTERVAL, Duration.ofMillis(500))
+                .with(PROBE_TIMEOUT, Duration.ofMillis(150))
+                .with(SUSPICION_MINIMUM, Duration.ofMillis(1500))
+                .with(SYNC_QUIET, Duration.ofMillis(200))
+                .with(SYNC_INTERVAL, Duration.ofMillis(500))
+                .with(JOIN_INTERVAL, Duration.ofMillis(500))
+                .with(REJOIN_INTERVAL, Duration.ofSeconds(1));
     }
 
     /**
@@ -99,8 +88,7 @@ public record NodeConfig(
      * {@code default}.
      */
     public NodeConfig cluster(String cluster) {
-        return new NodeConfig(
-                cluster, bind, seeds, labels, security, probe, suspicion, dissemination, sync);
+        return new NodeConfig(cluster, bind, seeds, labels, security, tuning);
     }
 
     /**
@@ -109,8 +97,7 @@ public record NodeConfig(
      * none.
      */
     public NodeConfig seeds(List<String> seeds) {
-        return new NodeConfig(
-                cluster, bind, seeds, labels, security, probe, suspicion, dissemination, sync);
+        return new NodeConfig(cluster, bind, seeds, labels, security, tuning);
     }
 
     /** Sets the seeds, as {@link #seeds(List)} does. */
@@ -124,21 +111,12 @@ public record NodeConfig(
      */
     public NodeConfig labels(Map<String, String> labels) {
         return new NodeConfig(
-                cluster,
-                bind,
-                seeds,
-                Limits.checkMetadata("labels", labels),
-                security,
-                probe,
-                suspicion,
-                dissemination,
-                sync);
+                cluster, bind, seeds, Limits.checkMetadata("labels", labels), security, tuning);
     }
 
     /** Sets where the node listens, and where others find it. */
     public NodeConfig bind(BindConfig bind) {
-        return new NodeConfig(
-                cluster, bind, seeds, labels, security, probe, suspicion, dissemination, sync);
+        return new NodeConfig(cluster, bind, seeds, labels, security, tuning);
     }
 
     /**
@@ -156,8 +134,7 @@ public record NodeConfig(
 
     /** Sets how packets are encrypted. */
     public NodeConfig security(SecurityConfig security) {
-        return new NodeConfig(
-                cluster, bind, seeds, labels, security, probe, suspicion, dissemination, sync);
+        return new NodeConfig(cluster, bind, seeds, labels, security, tuning);
     }
 
     /** Changes how packets are encrypted. The function gets the current settings. */
@@ -177,54 +154,46 @@ public record NodeConfig(
         return security(new SecurityConfig(SecurityMode.NONE, List.of(), ""));
     }
 
-    /** Sets how members are probed. */
-    public NodeConfig probe(ProbeConfig probe) {
-        return new NodeConfig(
-                cluster, bind, seeds, labels, security, probe, suspicion, dissemination, sync);
+    /** Changes one setting. It is compared with the others only in {@link #checked}. */
+    public <T> NodeConfig with(Setting<T> setting, T value) {
+        setting.check(value);
+        Map<Setting<?>, Object> next = new HashMap<>(tuning);
+        next.put(setting, value);
+        return new NodeConfig(cluster, bind, seeds, labels, security, next);
     }
 
-    /** Changes how members are probed. The function gets the current settings. */
-    public NodeConfig probe(UnaryOperator<ProbeConfig> change) {
-        return probe(change.apply(probe));
+    @SuppressWarnings("unchecked") // with() stores only values of the setting's type
+    public <T> T get(Setting<T> setting) {
+        return (T) Objects.requireNonNull(tuning.get(setting));
     }
 
-    /** Sets when a suspected member is declared dead. */
-    public NodeConfig suspicion(SuspicionConfig suspicion) {
-        return new NodeConfig(
-                cluster, bind, seeds, labels, security, probe, suspicion, dissemination, sync);
-    }
-
-    /**
-     * Applies a function to the current suspicion settings, which determine when a suspected member
-     * is declared dead.
-     */
-    public NodeConfig suspicion(UnaryOperator<SuspicionConfig> change) {
-        return suspicion(change.apply(suspicion));
-    }
-
-    /** Sets how rumors spread. */
-    public NodeConfig dissemination(DisseminationConfig dissemination) {
-        return new NodeConfig(
-                cluster, bind, seeds, labels, security, probe, suspicion, dissemination, sync);
-    }
-
-    /** Changes how rumors spread. The function gets the current settings. */
-    public NodeConfig dissemination(UnaryOperator<DisseminationConfig> change) {
-        return dissemination(change.apply(dissemination));
-    }
-
-    /** Sets how the node joins the cluster and synchronizes its member list with peers. */
-    public NodeConfig sync(SyncConfig sync) {
-        return new NodeConfig(
-                cluster, bind, seeds, labels, security, probe, suspicion, dissemination, sync);
+    public long nanos(Setting<Duration> setting) {
+        return get(setting).toNanos();
     }
 
     /**
-     * Changes how the node joins the cluster and synchronizes its member list with peers. The
-     * function gets the current settings.
+     * Checks the settings that depend on each other, and returns this object. This is a separate
+     * step, so that they can be set in any order.
      */
-    public NodeConfig sync(UnaryOperator<SyncConfig> change) {
-        return sync(change.apply(sync));
+    public NodeConfig checked() {
+        if (nanos(PROBE_TIMEOUT) * get(PROBE_ATTEMPTS) > nanos(PROBE_INTERVAL)) {
+            throw tooShort(PROBE_INTERVAL, get(PROBE_ATTEMPTS) + " times ", PROBE_TIMEOUT);
+        }
+        if (nanos(SUSPICION_MINIMUM) > nanos(FROZEN_TIMEOUT)) {
+            throw tooShort(FROZEN_TIMEOUT, "", SUSPICION_MINIMUM);
+        }
+        return this;
+    }
+
+    private InvalidSettingException tooShort(Setting<?> setting, String factor, Setting<?> other) {
+        return new InvalidSettingException(
+                setting.toString(),
+                "must be at least %s%s (%s), but is %s"
+                        .formatted(
+                                factor,
+                                other,
+                                Setting.text(get(other)),
+                                Setting.text(get(setting))));
     }
 
     /**
@@ -232,11 +201,10 @@ public record NodeConfig(
      * The values are formatted for display, and never include an encryption key.
      */
     public SortedMap<String, String> sharedSettings() {
-        SortedMap<String, String> all = new TreeMap<>(security.toMap());
-        all.putAll(probe.toMap());
-        all.putAll(suspicion.toMap());
-        all.putAll(dissemination.toMap());
-        all.putAll(sync.toMap());
+        SortedMap<String, String> all = new TreeMap<>();
+        all.put("security.mode", Setting.text(security.mode()));
+        all.put("security.has-key", Setting.text(security.hasKey()));
+        tuning.forEach((setting, value) -> all.put(setting.toString(), Setting.text(value)));
         return Collections.unmodifiableSortedMap(all);
     }
 }

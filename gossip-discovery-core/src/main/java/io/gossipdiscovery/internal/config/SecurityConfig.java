@@ -1,9 +1,7 @@
 package io.gossipdiscovery.internal.config;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.SortedMap;
 
 /**
  * Encryption of the packets between nodes. The result of {@link #toString} contains no key, so it
@@ -61,16 +59,8 @@ public record SecurityConfig(SecurityMode mode, List<String> keys, String keyFil
         return !keys.isEmpty() || !keyFile.isBlank();
     }
 
-    /**
-     * Returns the settings as text, keyed by names such as {@code security.mode}. Secrets are not
-     * included.
-     */
-    SortedMap<String, String> toMap() {
-        return SettingChecks.toMap("security", Map.of("mode", mode, "has-key", hasKey()));
-    }
-
     @Override
     public String toString() {
-        return toMap().toString();
+        return "SecurityConfig[mode=" + mode + ", hasKey=" + hasKey() + "]";
     }
 }

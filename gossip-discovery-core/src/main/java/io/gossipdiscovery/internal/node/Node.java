@@ -167,7 +167,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
 
     public static Node start(
             NodeConfig config, Seeds seeds, Network network, List<SwimListener> listeners) {
-        BindAddress bind = new BindAddress(config);
+        BindAddress bind = new BindAddress(config.checked());
         EventLoopThread eventLoop = BindAddress.openEventLoop();
         try {
             Node node = new Node(config, seeds, network, bind, eventLoop, listeners);

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.swim;
 
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
+
 import io.gossipdiscovery.internal.swim.events.ApplicationMessages;
 import io.gossipdiscovery.internal.swim.failuredetector.FailureDetector;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
@@ -282,7 +284,7 @@ final class PacketHandler {
             return;
         }
         long sinceNanos = context.now() - member.contact().statusSentNanos;
-        if (sinceNanos >= context.config().probe().timeout().toNanos()) {
+        if (sinceNanos >= context.config().nanos(PROBE_TIMEOUT)) {
             sender.sendGossip(node);
         }
     }

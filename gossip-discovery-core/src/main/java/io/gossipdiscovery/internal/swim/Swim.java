@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.swim;
 
+import static io.gossipdiscovery.internal.config.Setting.FORGET_AFTER;
+
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.events.ApplicationMessages;
 import io.gossipdiscovery.internal.swim.failuredetector.FailureDetector;
@@ -383,7 +385,7 @@ public final class Swim {
         membership.members().rejoinHandler().paused(pauseNanos);
         // After a very long pause, rejoin from scratch. Peers may soon forget the members that died
         // meanwhile, and this node would then reintroduce them as alive.
-        if (pauseNanos >= context.config().sync().forgetAfter().toNanos() / 2) {
+        if (pauseNanos >= context.config().nanos(FORGET_AFTER) / 2) {
             isDrainingOldPackets = true;
             rejoin();
         }

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.attacks;
 
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.config.ProbeConfig;
 import io.gossipdiscovery.internal.node.Nodes;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.Await;
@@ -48,11 +49,10 @@ class KeyChangeTest {
     private static final String PLAIN = "plain";
 
     /** Long enough that a busy machine causes no suspicion. */
-    private static final ProbeConfig PROBE =
-            NodeConfig.lan()
-                    .probe()
-                    .withInterval(Duration.ofSeconds(1))
-                    .withTimeout(Duration.ofMillis(300));
+    private static final NodeConfig CONFIG =
+            NodeConfig.local()
+                    .with(PROBE_INTERVAL, Duration.ofSeconds(1))
+                    .with(PROBE_TIMEOUT, Duration.ofMillis(300));
 
     @RegisterExtension final Nodes started = new Nodes();
     @TempDir Path folder;
@@ -116,10 +116,8 @@ class KeyChangeTest {
         for (int node = 0; node < NODES; node++) {
             write(node, key);
             NodeConfig config =
-                    NodeConfig.local()
-                            .cluster(CLUSTER)
+                    CONFIG.cluster(CLUSTER)
                             .bind("127.0.0.1", 0)
-                            .probe(PROBE)
                             .security(
                                     NodeConfig.lan().security().withKeyFile(file(node).toString()));
             if (node > 0) {

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.attacks;
 
+import static io.gossipdiscovery.internal.config.Setting.LIFELINES;
+
 import io.gossipdiscovery.internal.attacks.TappedNetwork.Sent;
 import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
@@ -52,7 +54,7 @@ final class MemoryCluster {
 
     MemoryCluster(int size, String cluster, KeyRing keys, int maxRecorded, Random random) {
         NodeConfig lan = NodeConfig.lan().cluster(cluster);
-        this.config = lan.probe(lan.probe().withLifelines(0));
+        this.config = lan.with(LIFELINES, 0);
         this.keys = keys;
         this.maxRecorded = maxRecorded;
         this.random = random;

@@ -1,9 +1,11 @@
 package io.gossipdiscovery.internal.attacks;
 
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
+
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.config.ProbeConfig;
 import io.gossipdiscovery.internal.node.Nodes;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.swim.message.DropReason;
@@ -25,11 +27,10 @@ final class TappedCluster implements AutoCloseable {
     static final String NAME = "attacked";
 
     /** Long enough that a busy machine causes no suspicion. */
-    private static final ProbeConfig PROBE =
-            NodeConfig.lan()
-                    .probe()
-                    .withInterval(Duration.ofSeconds(1))
-                    .withTimeout(Duration.ofMillis(300));
+    private static final NodeConfig CONFIG =
+            NodeConfig.local()
+                    .with(PROBE_INTERVAL, Duration.ofSeconds(1))
+                    .with(PROBE_TIMEOUT, Duration.ofMillis(300));
 
     final TappedNetwork network = new TappedNetwork();
     final MemberChanges changes = new MemberChanges();
@@ -51,8 +52,7 @@ final class TappedCluster implements AutoCloseable {
     void start(int number) {
         GossipDiscovery before = nodes.get(number);
         int port = before == null ? 0 : before.self().address().port();
-        NodeConfig config =
-                NodeConfig.local().cluster(NAME).bind("127.0.0.1", port).probe(PROBE).key(key);
+        NodeConfig config = CONFIG.cluster(NAME).bind("127.0.0.1", port).key(key);
         List<Address> seeds = nodes.values().stream().map(n -> n.self().address()).toList();
         nodes.put(number, RunningNode.start(config, List.of(() -> seeds), network, changes));
     }

@@ -1,5 +1,11 @@
 package io.gossipdiscovery.internal.config;
 
+import static io.gossipdiscovery.internal.config.Setting.FAN_OUT;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_ATTEMPTS;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
+import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
@@ -14,10 +20,9 @@ class NodeConfigTest {
     @Test
     void allPresetsAreValid() {
         for (NodeConfig config : List.of(NodeConfig.local(), NodeConfig.lan())) {
-            assertThat(config.probe().timeout().toNanos() * config.probe().attempts())
-                    .isLessThanOrEqualTo(config.probe().interval().toNanos());
-            assertThat(config.suspicion().minimum().toNanos())
-                    .isGreaterThan(config.probe().interval().toNanos());
+            assertThat(config.nanos(PROBE_TIMEOUT) * config.get(PROBE_ATTEMPTS))
+                    .isLessThanOrEqualTo(config.nanos(PROBE_INTERVAL));
+            assertThat(config.nanos(SUSPICION_MINIMUM)).isGreaterThan(config.nanos(PROBE_INTERVAL));
         }
     }
 
@@ -26,7 +31,7 @@ class NodeConfigTest {
         NodeConfig config = NodeConfig.local().cluster("shop").bind("10.0.0.7", 7946).seeds("a:1");
         assertThat(config.cluster()).isEqualTo("shop");
         assertThat(config.bind().firstPort()).isEqualTo(7946);
-        assertThat(config.probe()).isEqualTo(NodeConfig.local().probe());
+        assertThat(config.tuning()).isEqualTo(NodeConfig.local().tuning());
         assertThat(config.seeds()).containsExactly("a:1");
     }
 
@@ -40,7 +45,7 @@ class NodeConfigTest {
     @Test
     void aNumberOutOfRangeIsNamed() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> NodeConfig.lan().suspicion().withMinimum(Duration.ofMillis(1)))
+                .isThrownBy(() -> NodeConfig.lan().with(SUSPICION_MINIMUM, Duration.ofMillis(1)))
                 .withMessageContaining("suspicion.minimum");
         assertThatIllegalArgumentException()
                 .isThrownBy(
@@ -52,7 +57,10 @@ class NodeConfigTest {
                 .withMessageContaining("bind.port");
         assertThatIllegalArgumentException()
                 .isThrownBy(
-                        () -> NodeConfig.lan().probe(it -> it.withTimeout(Duration.ofMillis(400))))
+                        () ->
+                                NodeConfig.lan()
+                                        .with(PROBE_TIMEOUT, Duration.ofMillis(400))
+                                        .checked())
                 .withMessageContaining("probe.timeout")
                 .withMessageContaining("probe.interval");
         assertThatIllegalArgumentException()
@@ -61,10 +69,12 @@ class NodeConfigTest {
     }
 
     @Test
-    void aMissingGroupOfSettingsIsRefusedAtOnce() {
+    void aMissingSettingIsRefusedAtOnce() {
         NodeConfig lan = NodeConfig.lan();
         assertThatNullPointerException().isThrownBy(() -> lan.bind(it -> null)).withMessage("bind");
-        assertThatNullPointerException().isThrownBy(() -> lan.sync(it -> null)).withMessage("sync");
+        assertThatNullPointerException()
+                .isThrownBy(() -> lan.with(FAN_OUT, null))
+                .withMessage("dissemination.fan-out");
         assertThatNullPointerException()
                 .isThrownBy(() -> lan.security(it -> it.withKeyFile(null)))
                 .withMessage("security.key-file");
@@ -74,10 +84,11 @@ class NodeConfigTest {
     void settingsThatDependOnEachOtherChangeInAnyOrder() {
         Duration timeout = Duration.ofSeconds(1);
         Duration interval = Duration.ofSeconds(5);
-        assertThat(NodeConfig.lan().probe(it -> it.withTimeout(timeout).withInterval(interval)))
+        assertThat(NodeConfig.lan().with(PROBE_TIMEOUT, timeout).with(PROBE_INTERVAL, interval))
                 .isEqualTo(
                         NodeConfig.lan()
-                                .probe(it -> it.withInterval(interval).withTimeout(timeout)))
+                                .with(PROBE_INTERVAL, interval)
+                                .with(PROBE_TIMEOUT, timeout))
                 .isNotEqualTo(NodeConfig.lan());
     }
 }

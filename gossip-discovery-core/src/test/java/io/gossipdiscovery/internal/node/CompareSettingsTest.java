@@ -1,10 +1,11 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.SettingsComparison;
 import io.gossipdiscovery.internal.report.SettingsComparison.Difference;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
@@ -29,7 +30,8 @@ class CompareSettingsTest {
                         config ->
                                 config.key(KEY)
                                         .seeds(one.self().address().toString())
-                                        .probe(NodeConfig.lan().probe()));
+                                        .with(PROBE_INTERVAL, Duration.ofSeconds(1))
+                                        .with(PROBE_TIMEOUT, Duration.ofMillis(200)));
         awaitAllKnown(one, two, three);
         one.diagnostics().addSetting("library", "1");
         two.diagnostics().addSetting("library", "2");

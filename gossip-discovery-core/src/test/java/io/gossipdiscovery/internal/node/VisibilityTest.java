@@ -1,5 +1,11 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.config.Setting.HEALTH_CEILING;
+import static io.gossipdiscovery.internal.config.Setting.LIFELINES;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_ATTEMPTS;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_HELPERS;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 import static io.gossipdiscovery.internal.node.Nodes.awaitListed;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
@@ -9,8 +15,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.config.ProbeConfig;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -88,18 +92,17 @@ class VisibilityTest {
     void closeEndsAllWaits() {
         GossipDiscovery gone = nodes.start();
         // With such slow probes, the closed node stays a member, so the wait cannot end by itself.
-        ProbeConfig slow =
-                NodeConfig.lan()
-                        .probe()
-                        .withInterval(LONG)
-                        .withTimeout(LONG.dividedBy(2))
-                        .withAttempts(2)
-                        .withHelpers(0)
-                        .withHealthCeiling(1)
-                        .withLifelines(0);
+
         GossipDiscovery node =
                 nodes.startWith(
-                        config -> config.seeds(gone.self().address().toString()).probe(slow));
+                        config ->
+                                config.seeds(gone.self().address().toString())
+                                        .with(PROBE_INTERVAL, LONG)
+                                        .with(PROBE_TIMEOUT, LONG.dividedBy(2))
+                                        .with(PROBE_ATTEMPTS, 2)
+                                        .with(PROBE_HELPERS, 0)
+                                        .with(HEALTH_CEILING, 1)
+                                        .with(LIFELINES, 0));
         awaitAllKnown(gone, node);
         gone.close();
         node.register(instance("cart", "1"));

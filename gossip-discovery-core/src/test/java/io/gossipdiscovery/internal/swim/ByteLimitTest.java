@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.swim;
 
+import static io.gossipdiscovery.internal.config.Setting.BYTES_PER_SECOND;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -53,6 +54,6 @@ class ByteLimitTest {
 
     private static NodeConfig config(int bytesPerSecond) {
         NodeConfig lan = NodeConfig.lan();
-        return lan.dissemination(lan.dissemination().withBytesPerSecond(bytesPerSecond));
+        return lan.with(BYTES_PER_SECOND, bytesPerSecond);
     }
 }

@@ -1,5 +1,8 @@
 package io.gossipdiscovery.internal.swim;
 
+import static io.gossipdiscovery.internal.config.Setting.HEALTH_CEILING;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import static io.gossipdiscovery.internal.swim.TestNode.MILLI;
 import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
@@ -8,7 +11,6 @@ import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.config.ProbeConfig;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.MemberStatus;
@@ -263,13 +265,12 @@ class LifeguardPaperTest {
         for (int i = 0; i < members.length; i++) {
             members[i] = nodeId(i + 2, 1);
         }
-        ProbeConfig rareProbes =
+        NodeConfig rareProbes =
                 NodeConfig.lan()
-                        .probe()
-                        .withInterval(Duration.ofMinutes(1))
-                        .withTimeout(Duration.ofMillis(200))
-                        .withHealthCeiling(1);
-        TestNode node = new TestNode(NodeConfig.lan().probe(rareProbes));
+                        .with(PROBE_INTERVAL, Duration.ofMinutes(1))
+                        .with(PROBE_TIMEOUT, Duration.ofMillis(200))
+                        .with(HEALTH_CEILING, 1);
+        TestNode node = new TestNode(rareProbes);
         for (NodeId member : members) {
             node.receive(member, new Rumor.Alive(member, 1));
         }

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.swim;
 
+import static io.gossipdiscovery.internal.config.Setting.LIFELINES;
 import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 
@@ -62,7 +63,7 @@ class LifelinesTest {
     @Test
     void lifelinesCanBeTurnedOff() {
         NodeConfig lan = NodeConfig.lan();
-        TestNode node = new TestNode(lan.probe(lan.probe().withLifelines(0)));
+        TestNode node = new TestNode(lan.with(LIFELINES, 0));
         node.receive(A, new Rumor.Alive(A, 1));
         node.run(10_000);
         assertThat(node.lifelines).isEmpty();

@@ -1,5 +1,18 @@
 package io.gossipdiscovery.fuzzing;
 
+import static io.gossipdiscovery.internal.config.Setting.FLAP_LIMIT;
+import static io.gossipdiscovery.internal.config.Setting.FORGET_AFTER;
+import static io.gossipdiscovery.internal.config.Setting.FROZEN_TIMEOUT;
+import static io.gossipdiscovery.internal.config.Setting.HEALTH_CEILING;
+import static io.gossipdiscovery.internal.config.Setting.ISOLATION_TIMEOUT;
+import static io.gossipdiscovery.internal.config.Setting.JOIN_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.LIFELINES;
+import static io.gossipdiscovery.internal.config.Setting.PACKET_BYTES;
+import static io.gossipdiscovery.internal.config.Setting.REJOIN_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
+import static io.gossipdiscovery.internal.config.Setting.SYNC_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.SYNC_QUIET;
+
 import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.catalog.records.RecordCodec;
@@ -52,19 +65,15 @@ final class CheckedNode implements Outbox, MemberListener {
     /** Short times, so that a member can be suspected, declared dead and forgotten in one run. */
     private static final NodeConfig CONFIG =
             NodeConfig.local()
-                    .suspicion(
-                            it ->
-                                    it.withMinimum(Duration.ofMillis(500))
-                                            .withFrozenTimeout(Duration.ofSeconds(2))
-                                            .withIsolationTimeout(Duration.ofSeconds(3))
-                                            .withFlapLimit(1))
-                    .sync(
-                            it ->
-                                    it.withQuiet(Duration.ofMillis(200))
-                                            .withInterval(Duration.ofMillis(500))
-                                            .withJoinInterval(Duration.ofSeconds(2))
-                                            .withRejoinInterval(Duration.ofSeconds(2))
-                                            .withForgetAfter(Duration.ofSeconds(10)));
+                    .with(SUSPICION_MINIMUM, Duration.ofMillis(500))
+                    .with(FROZEN_TIMEOUT, Duration.ofSeconds(2))
+                    .with(ISOLATION_TIMEOUT, Duration.ofSeconds(3))
+                    .with(FLAP_LIMIT, 1)
+                    .with(SYNC_QUIET, Duration.ofMillis(200))
+                    .with(SYNC_INTERVAL, Duration.ofMillis(500))
+                    .with(JOIN_INTERVAL, Duration.ofSeconds(2))
+                    .with(REJOIN_INTERVAL, Duration.ofSeconds(2))
+                    .with(FORGET_AFTER, Duration.ofSeconds(10));
 
     /** The order in which news about a member replaces older news. */
     private static final Comparator<Member> BY_NEWS =
@@ -189,7 +198,7 @@ final class CheckedNode implements Outbox, MemberListener {
             require(hash(members) == swim.viewHash(), "has a wrong view hash");
         }
         int health = swim.localHealth();
-        require(health >= 0 && health < CONFIG.probe().healthCeiling(), "has a health of", health);
+        require(health >= 0 && health < CONFIG.get(HEALTH_CEILING), "has a health of", health);
     }
 
     /** Checks that everything that was started has ended. */
@@ -245,7 +254,7 @@ final class CheckedNode implements Outbox, MemberListener {
 
     @Override
     public void sendUdp(Address to, ByteBuffer packet) {
-        require(packet.remaining() <= CONFIG.dissemination().packetBytes(), "sends too much");
+        require(packet.remaining() <= CONFIG.get(PACKET_BYTES), "sends too much");
         send(TransportKind.UDP, to, packet);
     }
 
@@ -258,7 +267,7 @@ final class CheckedNode implements Outbox, MemberListener {
     @Override
     public void openLifeline(Address to, ByteBuffer packet) {
         require(lifelines.add(to), "has two lifelines to", to);
-        require(lifelines.size() <= CONFIG.probe().lifelines(), "has too many lifelines");
+        require(lifelines.size() <= CONFIG.get(LIFELINES), "has too many lifelines");
         sendTcp(to, packet);
     }
 

@@ -1,5 +1,10 @@
 package io.gossipdiscovery.sim;
 
+import static io.gossipdiscovery.internal.config.Setting.FORGET_AFTER;
+import static io.gossipdiscovery.internal.config.Setting.HEALTH_CEILING;
+import static io.gossipdiscovery.internal.config.Setting.LIFELINES;
+import static io.gossipdiscovery.internal.config.Setting.PACKET_BYTES;
+
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
@@ -55,7 +60,7 @@ final class Invariants {
     void checkPacket(SimNode sender, TransportKind transport, int bytes) {
         int limit =
                 transport == TransportKind.UDP
-                        ? sender.config().dissemination().packetBytes()
+                        ? sender.config().get(PACKET_BYTES)
                         : WireFormat.MAX_TCP_BYTES;
         if (bytes > limit + PacketCipher.ADDED_BYTES) {
             throw violation(sender, "sends %d bytes by %s, over %d", bytes, transport, limit);
@@ -64,13 +69,13 @@ final class Invariants {
 
     void checkLifelines(SimNode node) {
         int count = world.network().lifelines().countFrom(node.index());
-        if (count > node.config().probe().lifelines()) {
+        if (count > node.config().get(LIFELINES)) {
             throw violation(node, "has %d lifelines", count);
         }
     }
 
     void checkLocalHealth(SimNode node, int score) {
-        if (score < 0 || score >= node.config().probe().healthCeiling()) {
+        if (score < 0 || score >= node.config().get(HEALTH_CEILING)) {
             throw violation(node, "has a local health of %d", score);
         }
     }
@@ -190,7 +195,7 @@ final class Invariants {
                 && truth.refutedIncarnation() <= before.incarnation()) {
             throw violation(node, "lets a member return that left: %s", after);
         }
-        long rememberedNanos = node.config().sync().forgetAfter().toNanos();
+        long rememberedNanos = node.config().nanos(FORGET_AFTER);
         if (before == null
                 && after.status().isLive()
                 && truth.hasEnded()

@@ -1,12 +1,13 @@
 package io.gossipdiscovery.conversations;
 
+import static io.gossipdiscovery.internal.config.Setting.LIFELINES;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.config.ProbeConfig;
 import io.gossipdiscovery.internal.swim.message.MemberMetadata;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
@@ -98,20 +99,18 @@ final class ConversationCommands {
                         .skip(1)
                         .map(word -> word.split("="))
                         .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
-        ProbeConfig lan = NodeConfig.lan().probe();
         Duration period = duration(options.getOrDefault("interval", "1s"));
-        ProbeConfig probe =
+        NodeConfig probe =
                 NodeConfig.lan()
-                        .probe()
-                        .withInterval(period)
-                        .withLifelines(Integer.parseInt(options.getOrDefault("lifelines", "0")));
+                        .with(PROBE_INTERVAL, period)
+                        .with(LIFELINES, Integer.parseInt(options.getOrDefault("lifelines", "0")));
         Duration delay = Duration.ofMillis(1);
         transcript = new Transcript(nodes);
         cluster =
                 SimCluster.of(nodes)
                         .seed(Long.parseLong(options.get("seed")))
                         .scenario("conversation")
-                        .config(NodeConfig.lan().probe(probe))
+                        .config(probe)
                         .quality(LinkQuality.calm().withDelay(delay, delay))
                         .traceListener(transcript)
                         .build();

@@ -1,5 +1,8 @@
 package io.gossipdiscovery.faults;
 
+import static io.gossipdiscovery.internal.config.Setting.FROZEN_TIMEOUT;
+import static io.gossipdiscovery.internal.config.Setting.LIFELINES;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -63,7 +66,7 @@ class KillTest {
     @RandomSeeds(5)
     void withoutLifelinesAFrozenProcessThatIsKilledIsNoticedAfterTheFrozenTimeout(long seed) {
         NodeConfig lan = NodeConfig.lan();
-        NodeConfig config = lan.probe(lan.probe().withLifelines(0));
+        NodeConfig config = lan.with(LIFELINES, 0);
         SimCluster cluster =
                 Scenario.formed(
                         SimCluster.of(30)
@@ -75,7 +78,7 @@ class KillTest {
         cluster.runFor(Duration.ofSeconds(10));
         Scenario.assertNoDeaths(cluster);
         cluster.kill(KILLED);
-        awaitDead(cluster, config.suspicion().frozenTimeout());
+        awaitDead(cluster, config.get(FROZEN_TIMEOUT));
         Scenario.assertNoOtherDetected(cluster, KILLED);
     }
 

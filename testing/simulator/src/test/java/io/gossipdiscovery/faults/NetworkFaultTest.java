@@ -1,5 +1,8 @@
 package io.gossipdiscovery.faults;
 
+import static io.gossipdiscovery.internal.config.Setting.FLAP_LIMIT;
+import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MAXIMUM_FACTOR;
+import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
 import static io.gossipdiscovery.scenarios.Scenario.range;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -196,11 +199,9 @@ class NetworkFaultTest {
     private static SimCluster fourNodes(long seed) {
         NodeConfig config =
                 NodeConfig.local()
-                        .suspicion(
-                                it ->
-                                        it.withMinimum(Duration.ofMillis(500))
-                                                .withMaximumFactor(2)
-                                                .withFlapLimit(0));
+                        .with(SUSPICION_MINIMUM, Duration.ofMillis(500))
+                        .with(SUSPICION_MAXIMUM_FACTOR, 2)
+                        .with(FLAP_LIMIT, 0);
         SimCluster cluster =
                 SimCluster.of(4).seed(seed).scenario("small cluster").config(config).build();
         cluster.startAll();

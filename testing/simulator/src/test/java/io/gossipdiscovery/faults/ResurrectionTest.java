@@ -1,7 +1,11 @@
 package io.gossipdiscovery.faults;
 
+import static io.gossipdiscovery.internal.config.Setting.FROZEN_TIMEOUT;
+import static io.gossipdiscovery.internal.config.Setting.ISOLATION_TIMEOUT;
+import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
+
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.config.SyncConfig;
+import io.gossipdiscovery.internal.config.Setting;
 import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimNode;
@@ -82,19 +86,10 @@ class ResurrectionTest {
     /** As by default, a member is dead long before it is forgotten. */
     private static NodeConfig config() {
         NodeConfig lan = NodeConfig.lan();
-        SyncConfig sync = lan.sync();
         Duration timeout = Duration.ofSeconds(3);
-        return lan.suspicion(
-                        it ->
-                                it.withMinimum(Duration.ofSeconds(1))
-                                        .withFrozenTimeout(timeout)
-                                        .withIsolationTimeout(timeout))
-                .sync(
-                        it ->
-                                it.withQuiet(sync.quiet())
-                                        .withInterval(sync.interval())
-                                        .withJoinInterval(sync.joinInterval())
-                                        .withRejoinInterval(sync.rejoinInterval())
-                                        .withForgetAfter(FORGET_AFTER));
+        return lan.with(SUSPICION_MINIMUM, Duration.ofSeconds(1))
+                .with(FROZEN_TIMEOUT, timeout)
+                .with(ISOLATION_TIMEOUT, timeout)
+                .with(Setting.FORGET_AFTER, FORGET_AFTER);
     }
 }

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.orders;
 
+import static io.gossipdiscovery.internal.config.Setting.LIFELINES;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -45,7 +46,7 @@ final class ThreeNodes {
 
     ThreeNodes() {
         NodeConfig lan = NodeConfig.lan();
-        config = lan.probe(lan.probe().withLifelines(0));
+        config = lan.with(LIFELINES, 0);
         for (int i = 0; i < SIZE; i++) {
             nodes[i] = new ExploredNode(this, i);
         }

@@ -3,6 +3,7 @@ package io.gossipdiscovery.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.Setting;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimSetup;
@@ -89,7 +90,7 @@ class ByteLimitTest {
         return SimCluster.of(nodes)
                 .seed(seed)
                 .scenario(scenario)
-                .config(lan.dissemination(lan.dissemination().withBytesPerSecond(bytesPerSecond)))
+                .config(lan.with(Setting.BYTES_PER_SECOND, bytesPerSecond))
                 .seeds(0, 1, 2);
     }
 }

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.scenarios;
 
+import static io.gossipdiscovery.internal.config.Setting.DISSEMINATION_MODE;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.config.DisseminationMode;
@@ -81,7 +83,7 @@ class DisseminationModeTest {
                 SimCluster.of(NODES)
                         .seed(seed)
                         .scenario(mode.toString())
-                        .config(lan.dissemination(lan.dissemination().withMode(mode)))
+                        .config(lan.with(DISSEMINATION_MODE, mode))
                         .seeds(0, 1, 2));
     }
 }

@@ -1,11 +1,12 @@
 package io.gossipdiscovery.scenarios;
 
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import static io.gossipdiscovery.scenarios.Scenario.range;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.config.ProbeConfig;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 
@@ -175,12 +176,11 @@ class FormationTest {
     @RandomSeeds(3)
     void nodesCanHaveDifferentIntervalsAndTimeouts(long seed) {
         NodeConfig quick = NodeConfig.local();
-        ProbeConfig probe =
+        NodeConfig probe =
                 NodeConfig.lan()
-                        .probe()
-                        .withInterval(Duration.ofSeconds(3))
-                        .withTimeout(Duration.ofMillis(500));
-        NodeConfig slow = NodeConfig.lan().probe(probe);
+                        .with(PROBE_INTERVAL, Duration.ofSeconds(3))
+                        .with(PROBE_TIMEOUT, Duration.ofMillis(500));
+        NodeConfig slow = probe;
         SimCluster cluster =
                 Scenario.formed(
                         SimCluster.of(12)

@@ -1,5 +1,10 @@
 package io.gossipdiscovery.scenarios;
 
+import static io.gossipdiscovery.internal.config.Setting.DISSEMINATION_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_ATTEMPTS;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -40,8 +45,8 @@ class PaperFiguresTest {
         cluster.start(node);
         cluster.runUntil(cluster::converged, Duration.ofSeconds(20));
         double probedNanos =
-                suspected.toNanos() - LAN.probe().timeout().toNanos() * LAN.probe().attempts();
-        return probedNanos / LAN.probe().interval().toNanos();
+                suspected.toNanos() - LAN.nanos(PROBE_TIMEOUT) * LAN.get(PROBE_ATTEMPTS);
+        return probedNanos / LAN.nanos(PROBE_INTERVAL);
     }
 
     private static boolean isSuspected(SimCluster cluster, int node) {
@@ -89,7 +94,7 @@ class PaperFiguresTest {
             double rounds = Math.ceil(Math.log(nodes));
             assertThat((double) nanos[1])
                     .as("median of %d nodes", nodes)
-                    .isLessThan(rounds * LAN.dissemination().interval().toNanos());
+                    .isLessThan(rounds * LAN.nanos(DISSEMINATION_INTERVAL));
         }
     }
 
@@ -101,7 +106,7 @@ class PaperFiguresTest {
         long mostPackets = 0;
         for (int i = 0; i < 50; i++) {
             long before = Scenario.traffic(cluster).udpPackets();
-            cluster.runFor(LAN.probe().interval().dividedBy(50));
+            cluster.runFor(LAN.get(PROBE_INTERVAL).dividedBy(50));
             long packets = Scenario.traffic(cluster).udpPackets() - before;
             mostPackets = Math.max(mostPackets, packets);
         }

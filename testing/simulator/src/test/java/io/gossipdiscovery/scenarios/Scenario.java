@@ -1,11 +1,16 @@
 package io.gossipdiscovery.scenarios;
 
+import static io.gossipdiscovery.internal.config.Setting.PROBE_ATTEMPTS;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
+import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MAXIMUM_FACTOR;
+import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.config.SuspicionConfig;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.sim.SimCluster;
@@ -58,12 +63,12 @@ public final class Scenario {
      * are lost: one node probes it, then the longest suspicion timeout passes.
      */
     public static Duration detectionBound(NodeConfig config, int nodes) {
-        SuspicionConfig suspicion = config.suspicion();
-        return config.probe()
-                .interval()
+        return config.get(PROBE_INTERVAL)
                 .multipliedBy(Math.min(2L * nodes, 10))
-                .plusNanos(config.probe().timeout().toNanos() * config.probe().attempts())
-                .plus(suspicion.minimum().multipliedBy(suspicion.maximumFactor()))
+                .plusNanos(config.nanos(PROBE_TIMEOUT) * config.get(PROBE_ATTEMPTS))
+                .plus(
+                        config.get(SUSPICION_MINIMUM)
+                                .multipliedBy(config.get(SUSPICION_MAXIMUM_FACTOR)))
                 .plusSeconds(2);
     }
 

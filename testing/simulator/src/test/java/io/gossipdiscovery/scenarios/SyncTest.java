@@ -1,11 +1,12 @@
 package io.gossipdiscovery.scenarios;
 
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import static io.gossipdiscovery.scenarios.Scenario.range;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.config.ProbeConfig;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.Traffic;
@@ -32,18 +33,17 @@ class SyncTest {
     void aSyncCostsOnlyWhatDiffers(long seed) {
         int nodes = 300;
         // With slow probes, nobody suspects the deaf node. Its refutation would count as traffic.
-        ProbeConfig slow =
+        NodeConfig slow =
                 NodeConfig.lan()
-                        .probe()
-                        .withInterval(Duration.ofSeconds(3))
-                        .withTimeout(Duration.ofSeconds(1));
+                        .with(PROBE_INTERVAL, Duration.ofSeconds(3))
+                        .with(PROBE_TIMEOUT, Duration.ofSeconds(1));
         SimCluster cluster =
                 Scenario.formed(
                         SimCluster.of(nodes)
                                 .seed(seed)
                                 .scenario("one difference")
                                 .seeds(0, 1, 2)
-                                .config(NodeConfig.lan().probe(slow)));
+                                .config(slow));
         cluster.runFor(Duration.ofSeconds(10)); // until the new nodes stop pinging their seed
 
         missAnUpdate(cluster, 7, 3);

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.upgrade;
 
+import static io.gossipdiscovery.internal.config.Setting.PACKET_BYTES;
+
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
@@ -51,7 +53,7 @@ record Release(WireVersions versions, boolean hasAdditions, boolean breaksRules)
                 new Outbox() {
                     @Override
                     public void sendUdp(Address to, ByteBuffer packet) {
-                        outbox.sendUdp(to, send(to, packet, config.dissemination().packetBytes()));
+                        outbox.sendUdp(to, send(to, packet, config.get(PACKET_BYTES)));
                     }
 
                     @Override

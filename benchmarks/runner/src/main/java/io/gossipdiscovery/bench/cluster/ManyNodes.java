@@ -1,9 +1,12 @@
 package io.gossipdiscovery.bench.cluster;
 
+import static io.gossipdiscovery.internal.config.Setting.LIFELINES;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
+
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.config.ProbeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -93,8 +96,7 @@ final class ManyNodes {
     }
 
     private long start(int first, int count, int clusterSize) {
-        NodeConfig config =
-                NodeConfig.lan().key(KEY).seeds(HOST + ":" + SEED_PORT).probe(probe(clusterSize));
+        NodeConfig config = tunedFor(clusterSize).key(KEY).seeds(HOST + ":" + SEED_PORT);
         for (int number = first; number < first + count; number++) {
             InstanceCount instances = new InstanceCount();
             counts.add(instances);
@@ -105,12 +107,14 @@ final class ManyNodes {
         return nodes.size();
     }
 
-    private static ProbeConfig probe(int clusterSize) {
-        ProbeConfig probe = NodeConfig.lan().probe();
+    private static NodeConfig tunedFor(int clusterSize) {
+        NodeConfig config = NodeConfig.lan();
         if (clusterSize > MAX_NODES_WITH_DEFAULT_TIMES) {
-            probe = probe.withInterval(Duration.ofSeconds(5)).withTimeout(Duration.ofMillis(1600));
+            config =
+                    config.with(PROBE_INTERVAL, Duration.ofSeconds(5))
+                            .with(PROBE_TIMEOUT, Duration.ofMillis(1600));
         }
-        return clusterSize > MAX_NODES_WITH_DEFAULT_LIFELINES ? probe.withLifelines(1) : probe;
+        return clusterSize > MAX_NODES_WITH_DEFAULT_LIFELINES ? config.with(LIFELINES, 1) : config;
     }
 
     private long register(String id) {

@@ -1,5 +1,9 @@
 package io.gossipdiscovery.internal.swim.failuredetector;
 
+import static io.gossipdiscovery.internal.config.Setting.PROBE_ATTEMPTS;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
+
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
@@ -81,7 +85,7 @@ public final class FailureDetector {
      * Starts to probe after a random delay, so that nodes started together do not probe together.
      */
     public void start() {
-        startPeriodIn(context.random().nextLong(context.config().probe().interval().toNanos()));
+        startPeriodIn(context.random().nextLong(context.config().nanos(PROBE_INTERVAL)));
     }
 
     private void startPeriodIn(long delayNanos) {
@@ -92,7 +96,7 @@ public final class FailureDetector {
         if (membership.localMember().isLeaving()) {
             return;
         }
-        long interval = context.config().probe().interval().toNanos();
+        long interval = context.config().nanos(PROBE_INTERVAL);
         boolean isIsolated = isolation.isIsolated();
         startPeriodIn(isIsolated ? interval : localHealth.stretch(interval));
         boolean isSearching = isIsolated || prober.someMembersMayNotExist();
@@ -147,7 +151,7 @@ public final class FailureDetector {
         } else if (suspicion.reporterCount() == 1) {
             // Give the suspect one round trip to refute the suspicion before it is marked as
             // unresponsive.
-            long timeoutNanos = context.config().probe().timeout().toNanos();
+            long timeoutNanos = context.config().nanos(PROBE_TIMEOUT);
             context.timers()
                     .schedule(
                             sender.roundTrips().timeoutNanos(suspect, timeoutNanos),
@@ -178,7 +182,7 @@ public final class FailureDetector {
         if (isolation.mayBeIsolated(suspicion.startNanos())) {
             // This node's own network may have failed, so the missing replies prove nothing about
             // the suspect. Postpone the decision to declare it dead.
-            decideIn(context.config().probe().interval().toNanos(), suspect, suspicion);
+            decideIn(context.config().nanos(PROBE_INTERVAL), suspect, suspicion);
         } else if (suspect.contact().probeFailedNanos >= suspicion.startNanos()) {
             if (!isolation.hasAnswerSince(suspicion.startNanos())) {
                 suspicion.doubtFrozen();
@@ -187,8 +191,8 @@ public final class FailureDetector {
             membership.declareDead(
                     suspect, isFrozen ? FailureEvidence.FROZEN : FailureEvidence.NO_REPLY);
         } else {
-            long probeNanos = prober.timeoutNanos(suspect) * context.config().probe().attempts();
-            long timeoutNanos = context.config().probe().timeout().toNanos();
+            long probeNanos = prober.timeoutNanos(suspect) * context.config().get(PROBE_ATTEMPTS);
+            long timeoutNanos = context.config().nanos(PROBE_TIMEOUT);
             decideIn(probeNanos + timeoutNanos, suspect, suspicion);
             if (isChosenToProbe()) {
                 prober.probe(suspect);

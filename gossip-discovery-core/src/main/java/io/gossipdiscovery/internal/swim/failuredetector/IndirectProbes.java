@@ -1,6 +1,10 @@
 package io.gossipdiscovery.internal.swim.failuredetector;
 
-import io.gossipdiscovery.internal.config.ProbeConfig;
+import static io.gossipdiscovery.internal.config.Setting.HEALTH_CEILING;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_ATTEMPTS;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
+
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.gossip.RoundTrips;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
@@ -51,7 +55,7 @@ final class IndirectProbes {
         // If the target has not replied after 80 % of the probe timeout, tell the requester so (a
         // nack) while it is still waiting. Remember the request beyond that, so that a late reply
         // from the target can still be forwarded.
-        long timeoutNanos = context.config().probe().timeout().toNanos();
+        long timeoutNanos = context.config().nanos(PROBE_TIMEOUT);
         context.timers().schedule(timeoutNanos * 4 / 5, () -> sendNack(sequence));
         context.timers().schedule(longestProbeNanos(), () -> requests.remove(sequence));
         Message ping = sender.ping(asked.target(), sequence);
@@ -63,9 +67,9 @@ final class IndirectProbes {
      * timeouts are extended to the maximum.
      */
     private long longestProbeNanos() {
-        ProbeConfig config = context.config().probe();
-        int stretch = Math.max(config.healthCeiling(), RoundTrips.MAX_TIMEOUTS);
-        return config.timeout().toNanos() * stretch * config.attempts();
+        NodeConfig config = context.config();
+        int stretch = Math.max(config.get(HEALTH_CEILING), RoundTrips.MAX_TIMEOUTS);
+        return config.nanos(PROBE_TIMEOUT) * stretch * config.get(PROBE_ATTEMPTS);
     }
 
     void handleAck(long sequence) {

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.swim.failuredetector;
 
+import static io.gossipdiscovery.internal.config.Setting.ISOLATION_TIMEOUT;
+
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
@@ -14,8 +16,8 @@ import java.util.Set;
  * Detects that this node is probably cut off: several probes in a row got no reply. Until enough
  * members answer again, no suspect is declared dead for lack of a reply.
  *
- * <p>The isolation also ends after {@code SuspicionConfig.isolationTimeout}, because all other
- * members may really be dead.
+ * <p>The isolation also ends after {@code Setting.ISOLATION_TIMEOUT}, because all other members may
+ * really be dead.
  */
 final class IsolationDetector {
     /** Number of consecutive failed probes after which this node assumes it is cut off. */
@@ -82,10 +84,7 @@ final class IsolationDetector {
                 && !isIsolated) {
             set(true);
             context.timers()
-                    .set(
-                            timeout,
-                            context.config().suspicion().isolationTimeout().toNanos(),
-                            () -> set(false));
+                    .set(timeout, context.config().nanos(ISOLATION_TIMEOUT), () -> set(false));
         }
         endIfAnswered();
     }

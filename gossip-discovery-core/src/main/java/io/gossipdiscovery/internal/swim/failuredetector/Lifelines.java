@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.swim.failuredetector;
 
+import static io.gossipdiscovery.internal.config.Setting.LIFELINES;
+
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
@@ -71,7 +73,7 @@ final class Lifelines {
         this.members = members;
         this.sender = sender;
         this.prober = prober;
-        this.count = context.config().probe().lifelines();
+        this.count = context.config().get(LIFELINES);
     }
 
     /**

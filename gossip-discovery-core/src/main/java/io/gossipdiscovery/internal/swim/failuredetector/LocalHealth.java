@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.swim.failuredetector;
 
+import static io.gossipdiscovery.internal.config.Setting.HEALTH_CEILING;
+
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 
 /**
@@ -20,7 +22,7 @@ final class LocalHealth {
     }
 
     void worsen() {
-        set(Math.min(score + 1, context.config().probe().healthCeiling() - 1));
+        set(Math.min(score + 1, context.config().get(HEALTH_CEILING) - 1));
     }
 
     void improve() {

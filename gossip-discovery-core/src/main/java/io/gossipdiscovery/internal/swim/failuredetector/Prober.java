@@ -1,6 +1,11 @@
 package io.gossipdiscovery.internal.swim.failuredetector;
 
-import io.gossipdiscovery.internal.config.ProbeConfig;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_ATTEMPTS;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_HELPERS;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
+
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.Membership;
@@ -59,7 +64,7 @@ final class Prober {
     private static final int RECENT_INTERVALS = 2;
 
     private final SwimContext context;
-    private final ProbeConfig config;
+    private final NodeConfig config;
     private final Membership membership;
     private final MemberList members;
     private final PacketSender sender;
@@ -81,7 +86,7 @@ final class Prober {
             LocalHealth localHealth,
             IsolationDetector isolation) {
         this.context = context;
-        this.config = context.config().probe();
+        this.config = context.config();
         this.membership = membership;
         this.members = membership.members();
         this.sender = sender;
@@ -114,7 +119,7 @@ final class Prober {
             end(probe);
             return;
         }
-        if (probe.attempts == config.attempts()) {
+        if (probe.attempts == config.get(PROBE_ATTEMPTS)) {
             if (mayBeOwnFault(probe) && !probe.isConfirmedByHelpers()) {
                 localHealth.worsen(); // perhaps this node is the faulty one (Lifeguard IV-A)
             }
@@ -129,7 +134,7 @@ final class Prober {
         if (probe.attempts > 1) {
             askHelpers(probe);
         }
-        if (probe.attempts == config.attempts()) {
+        if (probe.attempts == config.get(PROBE_ATTEMPTS)) {
             pingByTcp(probe); // last attempt only: TCP needs more packets than UDP
         }
     }
@@ -141,7 +146,7 @@ final class Prober {
     long timeoutNanos(TrackedMember member) {
         long ownNanos =
                 Math.max(
-                        localHealth.stretch(config.timeout().toNanos()),
+                        localHealth.stretch(config.nanos(PROBE_TIMEOUT)),
                         context.timers().busyNanos());
         return sender.roundTrips().timeoutNanos(member, ownNanos);
     }
@@ -161,7 +166,8 @@ final class Prober {
     void askForPing() {
         for (TrackedMember helper :
                 members.sample(
-                        Math.max(1, config.helpers()), it -> it.status() == MemberStatus.ALIVE)) {
+                        Math.max(1, config.get(PROBE_HELPERS)),
+                        it -> it.status() == MemberStatus.ALIVE)) {
             sender.send(
                     TransportKind.UDP,
                     helper.id(),
@@ -172,7 +178,7 @@ final class Prober {
     private void askHelpers(Probe probe) {
         for (TrackedMember helper :
                 members.sample(
-                        config.helpers(),
+                        config.get(PROBE_HELPERS),
                         member ->
                                 member != probe.member && member.status() == MemberStatus.ALIVE)) {
             Message request = new Message.PingRequest(probe.sequence, probe.target);
@@ -211,7 +217,7 @@ final class Prober {
      */
     private boolean mayBeOwnFault(Probe probe) {
         return probe.targetExists()
-                || !isolation.hasAnswerSince(probe.startNanos - config.interval().toNanos());
+                || !isolation.hasAnswerSince(probe.startNanos - config.nanos(PROBE_INTERVAL));
     }
 
     /**
@@ -220,7 +226,7 @@ final class Prober {
      */
     boolean someMembersMayNotExist() {
         long sinceNanos = context.now() - unprovenFailedNanos;
-        return sinceNanos <= 2 * localHealth.stretch(config.interval().toNanos());
+        return sinceNanos <= 2 * localHealth.stretch(config.nanos(PROBE_INTERVAL));
     }
 
     /** Ends a probe successfully: the target answered, directly or through another member. */
@@ -306,7 +312,7 @@ final class Prober {
     }
 
     private long minRefusalWaitNanos() {
-        return localHealth.stretch(config.timeout().toNanos() / MIN_REFUSAL_WAIT_DIVISOR);
+        return localHealth.stretch(config.nanos(PROBE_TIMEOUT) / MIN_REFUSAL_WAIT_DIVISOR);
     }
 
     private void waitForUdpReply(Probe probe, long nanos) {
@@ -335,7 +341,7 @@ final class Prober {
      * least two members have recently answered probes, which shows that this node's network works.
      */
     private boolean isRefusalCredible() {
-        long sinceNanos = context.now() - RECENT_INTERVALS * config.interval().toNanos();
+        long sinceNanos = context.now() - RECENT_INTERVALS * config.nanos(PROBE_INTERVAL);
         int refusals = 0;
         int answers = 0;
         for (TrackedMember member : members.all()) {

@@ -1,7 +1,12 @@
 package io.gossipdiscovery.internal.swim.gossip;
 
+import static io.gossipdiscovery.internal.config.Setting.DISSEMINATION_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.DISSEMINATION_MODE;
+import static io.gossipdiscovery.internal.config.Setting.EAGER_DELAY;
+import static io.gossipdiscovery.internal.config.Setting.FAN_OUT;
+
 import io.gossipdiscovery.config.DisseminationMode;
-import io.gossipdiscovery.internal.config.DisseminationConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.membership.JoinProgress;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
@@ -48,7 +53,7 @@ public final class Gossiper {
     private static final int LEAVE_ROUNDS = 2 * MAX_DIRECT / LEAVE_PACKETS;
 
     private final SwimContext context;
-    private final DisseminationConfig config;
+    private final NodeConfig config;
     private final MemberList members;
     private final PacketSender sender;
     private final Timer round = new Timer();
@@ -62,7 +67,7 @@ public final class Gossiper {
 
     public Gossiper(SwimContext context, MemberList members, PacketSender sender) {
         this.context = context;
-        this.config = context.config().dissemination();
+        this.config = context.config();
         this.members = members;
         this.sender = sender;
     }
@@ -90,8 +95,8 @@ public final class Gossiper {
                         ? sender.metadataForUdp(change.member(), versionBefore(change))
                         : change.cause();
         sender.queue().add(news);
-        if (config.mode() != DisseminationMode.PULL) {
-            startRoundWithin(config.eagerDelay().toNanos());
+        if (config.get(DISSEMINATION_MODE) != DisseminationMode.PULL) {
+            startRoundWithin(config.nanos(EAGER_DELAY));
             // The rate limit applies only to rumors that carry metadata. A rumor with just a
             // version number is too small to matter.
             boolean isWithinLimit = RumorCodec.metadataBytes(news) == 0 || sender.waitNanos() == 0;
@@ -149,9 +154,9 @@ public final class Gossiper {
                 members.sample(isComplete ? MAX_DIRECT : MAX_DIRECT / 2, any -> true);
         Message message = isComplete ? new Message.Announcement() : new Message.Gossip();
         send(receivers, message, news);
-        if (isComplete && receivers.size() > config.fanOut()) {
+        if (isComplete && receivers.size() > config.get(FAN_OUT)) {
             context.timers()
-                    .schedule(config.eagerDelay().toNanos(), () -> send(receivers, message, news));
+                    .schedule(config.nanos(EAGER_DELAY), () -> send(receivers, message, news));
         }
     }
 
@@ -168,8 +173,10 @@ public final class Gossiper {
      */
     public void peerHashReceived(long viewHash) {
         hasDifferentView = viewHash != members.viewHash();
-        if (hasDifferentView && config.mode() == DisseminationMode.PULL && !isLeaving) {
-            startRoundWithin(config.interval().toNanos());
+        if (hasDifferentView
+                && config.get(DISSEMINATION_MODE) == DisseminationMode.PULL
+                && !isLeaving) {
+            startRoundWithin(config.nanos(DISSEMINATION_INTERVAL));
         }
     }
 
@@ -188,7 +195,7 @@ public final class Gossiper {
             context.listeners().notify(l -> l.leaveCompleted());
             return;
         }
-        long delayNanos = round < LEAVE_ROUNDS - 1 ? config.eagerDelay().toNanos() : 0;
+        long delayNanos = round < LEAVE_ROUNDS - 1 ? config.nanos(EAGER_DELAY) : 0;
         context.timers().schedule(delayNanos, () -> leaveRound(receivers, round + 1));
         for (int i = 0; i < Math.min(LEAVE_PACKETS, receivers.size()); i++) {
             int next = (round * LEAVE_PACKETS + i) % receivers.size();
@@ -205,15 +212,16 @@ public final class Gossiper {
         long waitNanos = isUrgent ? 0 : sender.waitNanos();
         if (waitNanos > 0) {
             context.listeners().notify(l -> l.gossipThrottled());
-            startRoundWithin(Math.max(waitNanos, config.interval().toNanos()));
+            startRoundWithin(Math.max(waitNanos, config.nanos(DISSEMINATION_INTERVAL)));
             return;
         }
         isUrgent = false;
         // Schedule the next round first, because sending may throw.
-        startRoundWithin(config.interval().toNanos());
-        boolean isPullOnly = config.mode() == DisseminationMode.PULL;
-        boolean mustPull = config.mode() != DisseminationMode.PUSH;
-        for (TrackedMember member : members.sample(isPullOnly ? 1 : config.fanOut(), any -> true)) {
+        startRoundWithin(config.nanos(DISSEMINATION_INTERVAL));
+        boolean isPullOnly = config.get(DISSEMINATION_MODE) == DisseminationMode.PULL;
+        boolean mustPull = config.get(DISSEMINATION_MODE) != DisseminationMode.PUSH;
+        for (TrackedMember member :
+                members.sample(isPullOnly ? 1 : config.get(FAN_OUT), any -> true)) {
             if (mustPull) {
                 Message pull = new Message.Pull(members.viewHash());
                 sender.send(TransportKind.UDP, member.id(), pull); // carries rumors, too

@@ -1,6 +1,10 @@
 package io.gossipdiscovery.internal.swim.gossip;
 
-import io.gossipdiscovery.internal.config.DisseminationConfig;
+import static io.gossipdiscovery.internal.config.Setting.BYTES_PER_SECOND;
+import static io.gossipdiscovery.internal.config.Setting.EXTRA_COPIES;
+import static io.gossipdiscovery.internal.config.Setting.PACKET_BYTES;
+
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
@@ -48,7 +52,7 @@ public final class PacketSender {
     private static final int PADDING_BYTES = 2000;
 
     private final SwimContext context;
-    private final DisseminationConfig config;
+    private final NodeConfig config;
     private final MemberList members;
     private final RumorQueue queue = new RumorQueue();
     private final PeerVersions peerVersions;
@@ -66,14 +70,14 @@ public final class PacketSender {
 
     public PacketSender(SwimContext context, MemberList members) {
         this.context = context;
-        this.config = context.config().dissemination();
+        this.config = context.config();
         this.members = members;
         this.peerVersions = new PeerVersions(context.wireVersions(), members);
         this.roundTrips = new RoundTrips(context, members);
         String cluster = context.config().cluster();
-        this.udp = new PacketWriter(cluster, config.packetBytes());
+        this.udp = new PacketWriter(cluster, config.get(PACKET_BYTES));
         this.tcp = new PacketWriter(cluster, WireFormat.MAX_TCP_BYTES);
-        int bytes = config.bytesPerSecond();
+        int bytes = config.get(BYTES_PER_SECOND);
         this.byteLimit = new TokenBucket(context.timers(), bytes, bytes, bytes);
     }
 
@@ -94,7 +98,7 @@ public final class PacketSender {
 
     /** Bytes available in a UDP packet for its content, such as metadata or a list of nodes. */
     public int udpRoom() {
-        return config.packetBytes() - MAX_OVERHEAD_BYTES;
+        return config.get(PACKET_BYTES) - MAX_OVERHEAD_BYTES;
     }
 
     /**
@@ -373,8 +377,9 @@ public final class PacketSender {
     private void addRumors(PacketWriter packet, @Nullable TrackedMember target) {
         boolean isIncluded = addStatusOfTarget(packet, target);
         if (target != null && target.isLive()) {
-            int copies = (int) Math.ceil(Math.log(members.clusterSize())) + config.extraCopies();
-            int lastingCopies = copies + config.extraCopies();
+            int copies =
+                    (int) Math.ceil(Math.log(members.clusterSize())) + config.get(EXTRA_COPIES);
+            int lastingCopies = copies + config.get(EXTRA_COPIES);
             queue.fill(packet, copies, lastingCopies, isIncluded ? target.address() : null);
         } else {
             addOwnStatus(packet);

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.swim.gossip;
 
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
+
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.Membership;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
@@ -194,7 +196,7 @@ public final class PropagationTracker {
     private boolean isPingDue(TrackedMember member) {
         Holder holder = holder(member.id());
         int backoff = Math.min(Math.max(0, holder.pings - PROMPT_PINGS), MAX_BACKOFF);
-        long pauseNanos = context.config().probe().timeout().toNanos() / 2 << backoff;
+        long pauseNanos = context.config().nanos(PROBE_TIMEOUT) / 2 << backoff;
         return context.now() - holder.askedNanos
                 >= sender.roundTrips().timeoutNanos(member, pauseNanos);
     }

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.swim.gossip;
 
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
+
 import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.PeerObservations;
@@ -82,7 +84,7 @@ public final class RoundTrips {
         if (ping == null || member == null || !ping.target.equals(from)) {
             return false;
         }
-        long minNanos = context.config().probe().timeout().toNanos();
+        long minNanos = context.config().nanos(PROBE_TIMEOUT);
         long waitNanos = timeoutNanos(member, minNanos);
         long nanos = context.now() - ping.lastSentNanos;
         member.contact().roundTripNanos = nanos;
@@ -133,7 +135,7 @@ public final class RoundTrips {
     }
 
     private long timeoutFor(long roundTripNanos, long minNanos) {
-        long maxNanos = MAX_TIMEOUTS * context.config().probe().timeout().toNanos();
+        long maxNanos = MAX_TIMEOUTS * context.config().nanos(PROBE_TIMEOUT);
         return Math.max(minNanos, Math.min(MARGIN * roundTripNanos, maxNanos));
     }
 }

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.swim.membership;
 
+import static io.gossipdiscovery.internal.config.Setting.FLAP_LIMIT;
+
 import io.gossipdiscovery.internal.swim.message.MemberMetadata;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
@@ -63,7 +65,7 @@ final class FlapDetector {
     }
 
     private void recordReturn(TrackedMember member) {
-        int limit = context.config().suspicion().flapLimit();
+        int limit = context.config().get(FLAP_LIMIT);
         if (limit == 0 || isOnThisMachine(member.address())) {
             return;
         }

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.swim.membership;
 
+import static io.gossipdiscovery.internal.config.Setting.FORGET_AFTER;
+
 import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.model.Address;
@@ -15,7 +17,7 @@ import java.util.Map;
  *
  * <p>Entries do not expire, because they may be the only way to find the other side of the
  * partition again. At first, this node accepts any node that answers at a former member's address.
- * Once an entry is older than {@code SyncConfig.forgetAfter}, it accepts only the original process,
+ * Once an entry is older than {@code Setting.FORGET_AFTER}, it accepts only the original process,
  * because the address may now belong to another cluster.
  */
 public final class FormerMembers {
@@ -58,7 +60,7 @@ public final class FormerMembers {
      */
     public boolean mayBeReused(Address address) {
         Entry entry = byAddress.get(address);
-        long limitNanos = context.config().sync().forgetAfter().toNanos();
+        long limitNanos = context.config().nanos(FORGET_AFTER);
         return entry != null && context.now() - entry.removedNanos() >= limitNanos;
     }
 }

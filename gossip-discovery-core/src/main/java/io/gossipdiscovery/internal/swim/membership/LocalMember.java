@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.swim.membership;
 
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.MemberMetadata;
 import io.gossipdiscovery.internal.swim.message.MetadataRecord;
@@ -268,7 +270,7 @@ public final class LocalMember {
      */
     private void startGeneration(long above) {
         long pauseNanos = context.now() - generationChangedNanos;
-        if (isLeaving() || pauseNanos < context.config().probe().interval().toNanos()) {
+        if (isLeaving() || pauseNanos < context.config().nanos(PROBE_INTERVAL)) {
             return;
         }
         if (!canBeExceeded(above)) {

@@ -1,6 +1,8 @@
 package io.gossipdiscovery.internal.swim.membership;
 
-import io.gossipdiscovery.internal.config.SyncConfig;
+import static io.gossipdiscovery.internal.config.Setting.FORGET_AFTER;
+
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.MemberMetadata;
@@ -30,7 +32,7 @@ public final class Membership {
     private static final long IRREFUTABLE_SECONDS = 10;
 
     private final SwimContext context;
-    private final SyncConfig config;
+    private final NodeConfig config;
     private final MemberList members;
     private final LocalMember localMember;
     private final MetadataLimit metadataLimit;
@@ -39,7 +41,7 @@ public final class Membership {
 
     public Membership(SwimContext context, NodeId self) {
         this.context = context;
-        this.config = context.config().sync();
+        this.config = context.config();
         this.members = new MemberList(context, self);
         this.localMember = new LocalMember(context, members);
         this.metadataLimit = new MetadataLimit(context, members);
@@ -261,7 +263,7 @@ public final class Membership {
     }
 
     private void add(Rumor.StatusRumor rumor, boolean mustGossip) {
-        if (rumor.ageSeconds() >= config.forgetAfter().toSeconds()) {
+        if (rumor.ageSeconds() >= config.get(FORGET_AFTER).toSeconds()) {
             return; // the rumor has expired and must not circulate forever
         }
         if (members.isFull() && !forgetOneDead()) {
@@ -271,7 +273,7 @@ public final class Membership {
         notifyIfDead(rumor);
         TrackedMember member =
                 new TrackedMember(rumor.about(), rumor.status(), rumor.incarnation());
-        startStatus(member, rumor, config.forgetAfter().toNanos());
+        startStatus(member, rumor, config.nanos(FORGET_AFTER));
         lastChangeNanos = context.now();
         members.add(member, rumor, mustGossip && isWorthGossiping(rumor));
     }
@@ -297,7 +299,7 @@ public final class Membership {
                     // A member is removed from the list after it has been dead for forgetAfter. The
                     // rumor says how long ago the member died. Cap that time, so that the member is
                     // not removed at once, which would let an outdated ALIVE rumor add it again.
-                    startStatus(member, rumor, config.forgetAfter().toNanos() / 2);
+                    startStatus(member, rumor, config.nanos(FORGET_AFTER) / 2);
                 });
     }
 
@@ -320,8 +322,7 @@ public final class Membership {
     private void startStatus(TrackedMember member, Rumor.StatusRumor rumor, long maxAgeNanos) {
         if (rumor instanceof Rumor.Suspect report) {
             int others = members.live().size() - (member.liveIndex >= 0 ? 1 : 0);
-            member.suspicion =
-                    new Suspicion(context.config().suspicion(), others, report, context.now());
+            member.suspicion = new Suspicion(context.config(), others, report, context.now());
         }
         if (!member.isLive()) {
             member.death = rumor instanceof Rumor.Dead dead ? dead : null;
@@ -331,7 +332,7 @@ public final class Membership {
             long memoryNanos =
                     isIrrefutable(rumor)
                             ? IRREFUTABLE_SECONDS * NANOS_PER_SECOND
-                            : config.forgetAfter().toNanos();
+                            : config.nanos(FORGET_AFTER);
             member.forgetTimer =
                     context.timers().schedule(memoryNanos - ageNanos, () -> forget(member));
         }

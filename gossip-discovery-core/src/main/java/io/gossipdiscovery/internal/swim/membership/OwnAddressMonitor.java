@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.swim.membership;
 
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.model.Address;
 
@@ -61,7 +63,7 @@ public final class OwnAddressMonitor {
      * is alive. It should not if its advertised address seems to be unreachable.
      */
     boolean mayRefute() {
-        long recentNanos = RECENT_INTERVALS * context.config().probe().interval().toNanos();
+        long recentNanos = RECENT_INTERVALS * context.config().nanos(PROBE_INTERVAL);
         if (refutations < MAX_REFUTATIONS) {
             refutations++;
         } else if (context.now() - pingedNanos >= recentNanos) {

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.swim.membership;
 
+import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
+
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
@@ -212,6 +214,6 @@ public final class RejoinHandler {
     }
 
     private long minimumNanos() {
-        return context.config().suspicion().minimum().toNanos();
+        return context.config().nanos(SUSPICION_MINIMUM);
     }
 }

@@ -1,6 +1,11 @@
 package io.gossipdiscovery.internal.swim.membership;
 
-import io.gossipdiscovery.internal.config.SuspicionConfig;
+import static io.gossipdiscovery.internal.config.Setting.FROZEN_TIMEOUT;
+import static io.gossipdiscovery.internal.config.Setting.SUSPICION_CONFIRMATIONS;
+import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MAXIMUM_FACTOR;
+import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
+
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
@@ -29,7 +34,7 @@ public final class Suspicion {
      */
     boolean isCredible;
 
-    private final SuspicionConfig config;
+    private final NodeConfig config;
     private final int expectedConfirmations;
     private final long startNanos;
     private final List<NodeId> reporters = new ArrayList<>();
@@ -42,13 +47,13 @@ public final class Suspicion {
      *
      * @param others number of live members except the suspect and this node
      */
-    Suspicion(SuspicionConfig config, int others, Rumor.Suspect report, long nowNanos) {
+    Suspicion(NodeConfig config, int others, Rumor.Suspect report, long nowNanos) {
         this.config = config;
         // Expect confirmations from at most half of the other members, because a small cluster may
         // not have as many working members as the configuration asks for.
-        this.expectedConfirmations = Math.min(config.confirmations(), others / 2);
+        this.expectedConfirmations = Math.min(config.get(SUSPICION_CONFIRMATIONS), others / 2);
         this.startNanos = nowNanos;
-        this.minimumNanos = config.minimum().toNanos();
+        this.minimumNanos = config.nanos(SUSPICION_MINIMUM);
         reporters.add(report.reporter());
         addEvidence(report);
     }
@@ -70,7 +75,7 @@ public final class Suspicion {
      * Sets the suspicion timeouts to {@code factor} times the configured values.
      */
     public void stretch(int factor) {
-        minimumNanos = config.minimum().toNanos() * factor;
+        minimumNanos = config.nanos(SUSPICION_MINIMUM) * factor;
     }
 
     /**
@@ -166,10 +171,10 @@ public final class Suspicion {
 
     /** Returns the time by which the suspect must refute the suspicion. */
     public long deadlineNanos() {
-        long maximumNanos = minimumNanos * config.maximumFactor();
+        long maximumNanos = minimumNanos * config.get(SUSPICION_MAXIMUM_FACTOR);
         return startNanos
                 + (isFrozen
-                        ? Math.max(maximumNanos, config.frozenTimeout().toNanos())
+                        ? Math.max(maximumNanos, config.nanos(FROZEN_TIMEOUT))
                         : timeoutNanos(
                                 reporters.size() - 1,
                                 expectedConfirmations,

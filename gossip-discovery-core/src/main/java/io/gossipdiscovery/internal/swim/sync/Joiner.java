@@ -1,6 +1,9 @@
 package io.gossipdiscovery.internal.swim.sync;
 
-import io.gossipdiscovery.internal.config.SyncConfig;
+import static io.gossipdiscovery.internal.config.Setting.JOIN_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.REJOIN_INTERVAL;
+
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.FormerMembers;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
@@ -44,7 +47,7 @@ public final class Joiner {
     private static final int INITIAL_ROUNDS = 10;
 
     private final SwimContext context;
-    private final SyncConfig config;
+    private final NodeConfig config;
     private final Membership membership;
     private final MemberList members;
     private final PacketSender sender;
@@ -56,7 +59,7 @@ public final class Joiner {
 
     public Joiner(SwimContext context, Membership membership, PacketSender sender) {
         this.context = context;
-        this.config = context.config().sync();
+        this.config = context.config();
         this.membership = membership;
         this.members = membership.members();
         this.sender = sender;
@@ -144,8 +147,8 @@ public final class Joiner {
     private long pauseNanos() {
         int stretch = 1 + members.clusterSize() / MEMBERS_PER_INTERVAL;
         return members.live().isEmpty()
-                ? config.joinInterval().toNanos()
-                : config.rejoinInterval().toNanos() * stretch;
+                ? config.nanos(JOIN_INTERVAL)
+                : config.nanos(REJOIN_INTERVAL) * stretch;
     }
 
     private void ping(TransportKind transport, List<Address> addresses) {

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.swim.sync;
 
+import static io.gossipdiscovery.internal.config.Setting.SYNC_INTERVAL;
+
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
@@ -97,8 +99,7 @@ final class MemberListCatchUp {
     }
 
     private void scheduleRound() {
-        long pauseNanos =
-                (context.config().sync().interval().toNanos() << backoff) / ROUNDS_PER_INTERVAL;
+        long pauseNanos = (context.config().nanos(SYNC_INTERVAL) << backoff) / ROUNDS_PER_INTERVAL;
         pauseNanos =
                 pauseNanos
                         * Math.max(SMALL_CLUSTER, ViewDigest.metadataCount(members))

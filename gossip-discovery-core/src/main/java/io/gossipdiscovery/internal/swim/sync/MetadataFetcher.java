@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.swim.sync;
 
+import static io.gossipdiscovery.internal.config.Setting.SYNC_INTERVAL;
+
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.Membership;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
@@ -119,7 +121,7 @@ final class MetadataFetcher {
      * later version, within the last sync interval.
      */
     private boolean wasRequested(Rumor.MetadataRumor announced) {
-        long intervalNanos = context.config().sync().interval().toNanos();
+        long intervalNanos = context.config().nanos(SYNC_INTERVAL);
         var oldest = requests.values().iterator();
         while (oldest.hasNext() && context.now() - oldest.next().sentNanos >= intervalNanos) {
             oldest.remove();

@@ -1,6 +1,9 @@
 package io.gossipdiscovery.internal.swim.sync;
 
-import io.gossipdiscovery.internal.config.SyncConfig;
+import static io.gossipdiscovery.internal.config.Setting.SYNC_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.SYNC_QUIET;
+
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.gossip.Gossiper;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.JoinProgress;
@@ -39,7 +42,7 @@ public final class Sync {
     private static final int MAX_INTERVALS_WITHOUT_MATCH = 2;
 
     private final SwimContext context;
-    private final SyncConfig config;
+    private final NodeConfig config;
     private final Membership membership;
     private final MemberList members;
     private final PacketSender sender;
@@ -66,7 +69,7 @@ public final class Sync {
             Gossiper gossiper,
             Joiner joiner) {
         this.context = context;
-        this.config = context.config().sync();
+        this.config = context.config();
         this.membership = membership;
         this.members = membership.members();
         this.sender = sender;
@@ -201,10 +204,10 @@ public final class Sync {
         long busyNanos = context.timers().busyNanos(); // extra gossip delay under load
         boolean isQuiet =
                 context.now() - membership.lastChangeNanos()
-                        >= config.quiet().toNanos() + busyNanos;
+                        >= config.nanos(SYNC_QUIET) + busyNanos;
         boolean isOverdue =
                 context.now() - lastEqualViewNanos
-                        >= MAX_INTERVALS_WITHOUT_MATCH * (config.interval().toNanos() + busyNanos);
+                        >= MAX_INTERVALS_WITHOUT_MATCH * (config.nanos(SYNC_INTERVAL) + busyNanos);
         if ((isQuiet || isOverdue) && pauseIsOver(fruitlessSyncs)) {
             fruitlessSyncs = Math.min(fruitlessSyncs + 1, MAX_BACKOFF);
             start(node);
@@ -218,13 +221,13 @@ public final class Sync {
      * Schedules a ping to compare the lists' hashes again, rather than waiting for the next probe.
      */
     private void scheduleComparison(NodeId node) {
-        long settledNanos = membership.lastChangeNanos() + config.quiet().toNanos();
-        long pauseEndNanos = startedNanos + (config.interval().toNanos() << fruitlessSyncs);
+        long settledNanos = membership.lastChangeNanos() + config.nanos(SYNC_QUIET);
+        long pauseEndNanos = startedNanos + (config.nanos(SYNC_INTERVAL) << fruitlessSyncs);
         long waitNanos = Math.max(settledNanos, pauseEndNanos) - context.now();
         context.timers()
                 .set(
                         compareAgain,
-                        Math.max(waitNanos, config.quiet().toNanos() / 4),
+                        Math.max(waitNanos, config.nanos(SYNC_QUIET) / 4),
                         () -> {
                             TrackedMember member = members.getLive(node);
                             if (member != null && !membership.localMember().isLeaving()) {
@@ -234,7 +237,7 @@ public final class Sync {
     }
 
     private boolean pauseIsOver(int backoff) {
-        return context.now() - startedNanos >= config.interval().toNanos() << backoff;
+        return context.now() - startedNanos >= config.nanos(SYNC_INTERVAL) << backoff;
     }
 
     private void start(NodeId node) {
@@ -242,7 +245,7 @@ public final class Sync {
             return;
         }
         // Add jitter, so that nodes do not all sync at the same time.
-        startedNanos = context.now() + context.random().nextLong(config.interval().toNanos() / 4);
+        startedNanos = context.now() + context.random().nextLong(config.nanos(SYNC_INTERVAL) / 4);
 
         context.listeners().notify(l -> l.syncStarted());
         SyncExchange.Path path = SyncExchange.Path.ofAttempt(attempts++);

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.swim.sync;
 
+import static io.gossipdiscovery.internal.config.Setting.SYNC_INTERVAL;
+
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
@@ -59,8 +61,7 @@ final class SyncResponder {
         this.context = context;
         this.members = members;
         this.sender = sender;
-        double perSecond =
-                REQUESTS_PER_INTERVAL / (context.config().sync().interval().toNanos() / 1e9);
+        double perSecond = REQUESTS_PER_INTERVAL / (context.config().nanos(SYNC_INTERVAL) / 1e9);
         this.requestLimit = new TokenBucket(context.timers(), perSecond, REQUESTS_PER_INTERVAL, 0);
         this.byteLimit =
                 new TokenBucket(

@@ -1,9 +1,12 @@
 package io.gossipdiscovery.internal.swim.failuredetector;
 
+import static io.gossipdiscovery.internal.config.Setting.HEALTH_CEILING;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.config.ProbeConfig;
 import io.gossipdiscovery.internal.swim.TestContext;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 
@@ -47,12 +50,11 @@ class LocalHealthTest {
     }
 
     private LocalHealth withMaximum(int maximum) {
-        ProbeConfig probe =
+        NodeConfig probe =
                 NodeConfig.lan()
-                        .probe()
-                        .withInterval(Duration.ofSeconds(1))
-                        .withTimeout(Duration.ofMillis(200))
-                        .withHealthCeiling(maximum);
+                        .with(PROBE_INTERVAL, Duration.ofSeconds(1))
+                        .with(PROBE_TIMEOUT, Duration.ofMillis(200))
+                        .with(HEALTH_CEILING, maximum);
         SwimListener listener =
                 new SwimListener() {
                     @Override
@@ -60,6 +62,6 @@ class LocalHealthTest {
                         scores.add(score);
                     }
                 };
-        return new LocalHealth(TestContext.of(NodeConfig.lan().probe(probe), listener));
+        return new LocalHealth(TestContext.of(probe, listener));
     }
 }

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.swim.gossip;
 
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import static io.gossipdiscovery.internal.swim.TestNode.MILLI;
 import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
@@ -7,7 +9,6 @@ import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.config.ProbeConfig;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
@@ -254,12 +255,11 @@ class PropagationTest {
 
     /** Returns a node that probes so rarely that each ping asks for the held metadata version. */
     private static TestNode withoutProbes(NodeId... members) {
-        ProbeConfig rareProbes =
+        NodeConfig rareProbes =
                 NodeConfig.lan()
-                        .probe()
-                        .withInterval(Duration.ofMinutes(1))
-                        .withTimeout(Duration.ofMillis(200));
-        TestNode node = new TestNode(NodeConfig.lan().probe(rareProbes));
+                        .with(PROBE_INTERVAL, Duration.ofMinutes(1))
+                        .with(PROBE_TIMEOUT, Duration.ofMillis(200));
+        TestNode node = new TestNode(rareProbes);
         for (NodeId member : members) {
             node.receive(member, new Rumor.Alive(member, 1));
         }

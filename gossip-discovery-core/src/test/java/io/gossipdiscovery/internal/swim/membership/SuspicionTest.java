@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.swim.membership;
 
+import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.CONNECTION_REFUSED;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.FROZEN;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
@@ -7,7 +8,6 @@ import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.config.SuspicionConfig;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.Address;
@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.time.Duration;
 
 class SuspicionTest {
-    private static final SuspicionConfig CONFIG =
-            NodeConfig.lan().suspicion().withMinimum(Duration.ofSeconds(2));
+    private static final NodeConfig CONFIG =
+            NodeConfig.lan().with(SUSPICION_MINIMUM, Duration.ofSeconds(2));
     private static final long SECOND = 1_000_000_000L;
 
     @ParameterizedTest(name = "{0} of {1} confirmations leave {2} of 2000 to 6000 ms")

@@ -1,5 +1,10 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
+import static io.gossipdiscovery.internal.config.Setting.PROBE_ATTEMPTS;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
+import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
+
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.EncryptionStatus;
@@ -86,23 +91,26 @@ public record SelfDescriptor(
                         "LOCAL", NodeConfig.local(),
                         "LAN", NodeConfig.lan());
 
+        private static boolean detectsAlike(NodeConfig one, NodeConfig other) {
+            return one.tuning().keySet().stream()
+                    .filter(it -> it.toString().matches("(probe|suspicion)\\..*"))
+                    .allMatch(it -> one.get(it).equals(other.get(it)));
+        }
+
         static Detection of(NodeConfig config) {
             Duration suspect =
-                    config.probe()
-                            .interval()
-                            .plusNanos(
-                                    config.probe().timeout().toNanos() * config.probe().attempts());
+                    config.get(PROBE_INTERVAL)
+                            .plusNanos(config.nanos(PROBE_TIMEOUT) * config.get(PROBE_ATTEMPTS));
             String preset =
                     PRESETS.entrySet().stream()
-                            .filter(it -> it.getValue().probe().equals(config.probe()))
-                            .filter(it -> it.getValue().suspicion().equals(config.suspicion()))
+                            .filter(it -> detectsAlike(it.getValue(), config))
                             .map(Map.Entry::getKey)
                             .findFirst()
                             .orElse(null);
             return new Detection(
                     preset,
                     suspect.toMillis(),
-                    suspect.plus(config.suspicion().minimum()).toMillis());
+                    suspect.plus(config.get(SUSPICION_MINIMUM)).toMillis());
         }
     }
 

@@ -1,9 +1,24 @@
 package io.gossipdiscovery.spring.internal.node;
 
+import static io.gossipdiscovery.internal.config.Setting.BYTES_PER_SECOND;
+import static io.gossipdiscovery.internal.config.Setting.DISSEMINATION_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.DISSEMINATION_MODE;
+import static io.gossipdiscovery.internal.config.Setting.FAN_OUT;
+import static io.gossipdiscovery.internal.config.Setting.FLAP_LIMIT;
+import static io.gossipdiscovery.internal.config.Setting.FROZEN_TIMEOUT;
+import static io.gossipdiscovery.internal.config.Setting.LIFELINES;
+import static io.gossipdiscovery.internal.config.Setting.PACKET_BYTES;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
+import static io.gossipdiscovery.internal.config.Setting.SUSPICION_CONFIRMATIONS;
+import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
+import static io.gossipdiscovery.internal.config.Setting.SYNC_INTERVAL;
 import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
 import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
 
+import io.gossipdiscovery.internal.config.InvalidSettingException;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.Setting;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeMetadata;
@@ -65,10 +80,7 @@ public final class ConfigMapping {
                         .bind(BindMapping.toConfig(properties, seeds, inetUtils))
                         .labels(labels(properties))
                         .security(SecurityMapping.toConfig(properties.security()));
-        config = TimingMapping.probe(properties.probe(), config);
-        config = TimingMapping.suspicion(properties.suspicion(), config);
-        config = TimingMapping.dissemination(properties.dissemination(), config);
-        config = TimingMapping.sync(properties.sync(), config);
+        config = tuned(config, properties);
         SecurityMapping.requireValidKeys(config);
         return config;
     }
@@ -89,6 +101,36 @@ public final class ConfigMapping {
             case LOCAL -> NodeConfig.local();
             case LAN -> NodeConfig.lan();
         };
+    }
+
+    /** Overrides the values of the preset with those that the application has set. */
+    private static NodeConfig tuned(NodeConfig preset, GossipDiscoveryProperties set) {
+        try {
+            NodeConfig config = override(preset, PROBE_INTERVAL, set.probe().interval());
+            config = override(config, PROBE_TIMEOUT, set.probe().timeout());
+            config = override(config, LIFELINES, set.probe().lifelines());
+            config = override(config, SUSPICION_MINIMUM, set.suspicion().minimum());
+            config = override(config, SUSPICION_CONFIRMATIONS, set.suspicion().confirmations());
+            config = override(config, FROZEN_TIMEOUT, set.suspicion().frozenTimeout());
+            config = override(config, FLAP_LIMIT, set.suspicion().flapLimit());
+            config = override(config, FAN_OUT, set.dissemination().fanOut());
+            config = override(config, DISSEMINATION_INTERVAL, set.dissemination().interval());
+            config = override(config, PACKET_BYTES, set.dissemination().packetBytes());
+            config = override(config, DISSEMINATION_MODE, set.dissemination().mode());
+            config = override(config, BYTES_PER_SECOND, set.dissemination().bytesPerSecond());
+            config = override(config, SYNC_INTERVAL, set.sync().interval());
+            return config.checked();
+        } catch (InvalidSettingException e) {
+            throw new InvalidGossipPropertyException(
+                    PREFIX + "." + e.setting(),
+                    e.problem(),
+                    "Change it to a value within these bounds, or remove it to use the default.");
+        }
+    }
+
+    private static <T> NodeConfig override(
+            NodeConfig config, Setting<T> setting, @Nullable T value) {
+        return value == null ? config : config.with(setting, value);
     }
 
     private static List<String> seeds(GossipDiscoveryProperties properties) {

@@ -1,5 +1,14 @@
 package io.gossipdiscovery.spring.internal.node;
 
+import static io.gossipdiscovery.internal.config.Setting.FAN_OUT;
+import static io.gossipdiscovery.internal.config.Setting.FLAP_LIMIT;
+import static io.gossipdiscovery.internal.config.Setting.LIFELINES;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
+import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
+import static io.gossipdiscovery.internal.config.Setting.SYNC_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.SYNC_QUIET;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -42,7 +51,7 @@ class ConfigMappingTest {
                 .startsWith("127.0.0.1:7946")
                 .endsWith("127.0.0.1:7955");
         assertThat(config.cluster()).isEqualTo("default");
-        assertThat(config.probe()).isEqualTo(NodeConfig.local().probe());
+        assertThat(config.tuning()).isEqualTo(NodeConfig.local().tuning());
     }
 
     @ParameterizedTest
@@ -70,7 +79,7 @@ class ConfigMappingTest {
         NodeConfig config = map("bind.address=::1");
 
         assertThat(config.seeds()).hasSize(10).startsWith("[::1]:7946");
-        assertThat(config.probe()).isEqualTo(NodeConfig.local().probe());
+        assertThat(config.tuning()).isEqualTo(NodeConfig.local().tuning());
     }
 
     @Test
@@ -104,7 +113,7 @@ class ConfigMappingTest {
 
         assertThat(config.security().mode()).isEqualTo(SecurityMode.NONE);
         assertThat(config.seeds()).isEmpty();
-        assertThat(config.probe()).isEqualTo(NodeConfig.lan().probe());
+        assertThat(config.tuning()).isEqualTo(NodeConfig.lan().tuning());
     }
 
     @Test
@@ -148,9 +157,9 @@ class ConfigMappingTest {
     @Test
     void presetsCanBeChosen() {
         assertThatThrownBy(() -> map("preset=wan")).hasMessageContaining("gossip.discovery.preset");
-        assertThat(map("preset=lan").sync()).isEqualTo(NodeConfig.lan().sync());
-        assertThat(map("bind.address=10.0.0.7", "security.mode=none", "preset=local").suspicion())
-                .isEqualTo(NodeConfig.local().suspicion());
+        assertThat(map("preset=lan").tuning()).isEqualTo(NodeConfig.lan().tuning());
+        assertThat(map("bind.address=10.0.0.7", "security.mode=none", "preset=local").tuning())
+                .isEqualTo(NodeConfig.local().tuning());
     }
 
     @Test
@@ -171,14 +180,14 @@ class ConfigMappingTest {
                         "sync.interval=2s");
 
         NodeConfig preset = NodeConfig.local();
-        assertThat(config.probe().interval()).isEqualTo(Duration.ofSeconds(2));
-        assertThat(config.probe().lifelines()).isEqualTo(2);
-        assertThat(config.probe().timeout()).isEqualTo(preset.probe().timeout());
-        assertThat(config.suspicion().minimum()).isEqualTo(Duration.ofSeconds(3));
-        assertThat(config.dissemination().fanOut()).isEqualTo(5);
-        assertThat(config.suspicion().flapLimit()).isEqualTo(5);
-        assertThat(config.sync().interval()).isEqualTo(Duration.ofSeconds(2));
-        assertThat(config.sync().quiet()).isEqualTo(preset.sync().quiet());
+        assertThat(config.get(PROBE_INTERVAL)).isEqualTo(Duration.ofSeconds(2));
+        assertThat(config.get(LIFELINES)).isEqualTo(2);
+        assertThat(config.get(PROBE_TIMEOUT)).isEqualTo(preset.get(PROBE_TIMEOUT));
+        assertThat(config.get(SUSPICION_MINIMUM)).isEqualTo(Duration.ofSeconds(3));
+        assertThat(config.get(FAN_OUT)).isEqualTo(5);
+        assertThat(config.get(FLAP_LIMIT)).isEqualTo(5);
+        assertThat(config.get(SYNC_INTERVAL)).isEqualTo(Duration.ofSeconds(2));
+        assertThat(config.get(SYNC_QUIET)).isEqualTo(preset.get(SYNC_QUIET));
     }
 
     @ParameterizedTest
@@ -228,11 +237,11 @@ class ConfigMappingTest {
                 "security.key-file=/none|security.key-file is invalid|Cannot read the file",
                 "security.key-file=classpath:none|security.key-file cannot be read|path of a file",
                 "cluster=|cluster is invalid|remove it to use the default",
-                "probe.timeout=1ms|probe is invalid: probe.timeout must be|within these bounds",
-                "probe.timeout=400ms|probe is invalid: probe.interval must be at least 3 times probe.timeout|bounds",
-                "suspicion.frozen-timeout=1s|suspicion is invalid: suspicion.frozen-timeout|bounds",
-                "dissemination.packet-bytes=9000|dissemination is invalid|within these bounds",
-                "sync.interval=1h|sync is invalid: sync.interval must be|within these bounds",
+                "probe.timeout=1ms|probe.timeout must be|within these bounds",
+                "probe.timeout=400ms|probe.interval must be at least 3 times probe.timeout|bounds",
+                "suspicion.frozen-timeout=1s|suspicion.frozen-timeout must be at least suspicion.minimum (1.5s), but is 1s|bounds",
+                "dissemination.packet-bytes=9000|dissemination.packet-bytes must be 512 to 1400|within these bounds",
+                "sync.interval=1h|sync.interval must be|within these bounds",
                 "join.timeout=-1s|join.timeout is PT-1S|500ms",
                 "shutdown.drain=-1s|shutdown.drain is PT-1S|500ms",
                 "registration.port=70000|registration.port is 70000|1 to 65535",

@@ -2,10 +2,7 @@ package io.gossipdiscovery.spring.internal.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.config.DisseminationConfig;
-import io.gossipdiscovery.internal.config.ProbeConfig;
-import io.gossipdiscovery.internal.config.SuspicionConfig;
-import io.gossipdiscovery.internal.config.SyncConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.spring.Settings;
 
 import org.junit.jupiter.api.Test;
@@ -16,11 +13,9 @@ import org.springframework.util.StreamUtils;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -47,19 +42,13 @@ class ConfigurationMetadataTest {
 
     @Test
     void timingsHaveTheNamesOfTheCore() {
-        assertSameNames(ProbeConfig.class, GossipDiscoveryProperties.Probe.class);
-        assertSameNames(SuspicionConfig.class, GossipDiscoveryProperties.Suspicion.class);
-        assertSameNames(DisseminationConfig.class, GossipDiscoveryProperties.Dissemination.class);
-        assertSameNames(SyncConfig.class, GossipDiscoveryProperties.Sync.class);
-    }
+        List<String> names = new ArrayList<>();
+        collect("probe", GossipDiscoveryProperties.Probe.class, names);
+        collect("suspicion", GossipDiscoveryProperties.Suspicion.class, names);
+        collect("dissemination", GossipDiscoveryProperties.Dissemination.class, names);
+        collect("sync", GossipDiscoveryProperties.Sync.class, names);
 
-    private static void assertSameNames(Class<?> config, Class<?> settings) {
-        assertThat(Arrays.stream(config.getDeclaredFields()).map(Field::getName))
-                .containsSubsequence(names(settings));
-    }
-
-    private static List<String> names(Class<?> type) {
-        return Arrays.stream(type.getRecordComponents()).map(RecordComponent::getName).toList();
+        assertThat(NodeConfig.lan().sharedSettings()).containsKeys(names.toArray(String[]::new));
     }
 
     private static void collect(String prefix, Class<?> type, List<String> names) {

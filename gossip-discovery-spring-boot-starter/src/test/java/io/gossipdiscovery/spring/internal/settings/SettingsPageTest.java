@@ -125,8 +125,7 @@ class SettingsPageTest {
 
     @ParameterizedTest
     @MethodSource("presets")
-    void descriptionsNameTheTimingsOfEachPreset(NodeConfig preset)
-            throws ReflectiveOperationException {
+    void descriptionsNameTheTimingsOfEachPreset(NodeConfig preset) {
         for (Map.Entry<String, Map<?, ?>> property : properties.entrySet()) {
             if (TIMING.matcher(property.getKey()).matches()) {
                 assertThat((String) property.getValue().get("description"))
@@ -141,17 +140,12 @@ class SettingsPageTest {
     }
 
     /** Returns the value of a property such as {@code gossip.discovery.suspicion.flap-limit}. */
-    private static Object value(NodeConfig config, String name)
-            throws ReflectiveOperationException {
-        Object value = config;
-        for (String part : name.substring(PREFIX.length() + 1).split("\\.")) {
-            String component =
-                    Pattern.compile("-(.)")
-                            .matcher(part)
-                            .replaceAll(dash -> dash.group(1).toUpperCase(Locale.ROOT));
-            value = value.getClass().getMethod(component).invoke(value);
-        }
-        return value;
+    private static Object value(NodeConfig config, String name) {
+        return config.get(
+                config.tuning().keySet().stream()
+                        .filter(it -> name.equals(PREFIX + "." + it))
+                        .findAny()
+                        .orElseThrow());
     }
 
     /** Returns a value as the descriptions write it, such as "1.5 s" or "256,000". */

@@ -1,5 +1,8 @@
 package io.gossipdiscovery.network.sites;
 
+import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
+import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
@@ -75,10 +78,8 @@ final class SiteProcess {
                         .seeds(network + "1:7946", network + "3:7946");
         config =
                 isPatient
-                        ? lan.probe(
-                                lan.probe()
-                                        .withInterval(Duration.ofMillis(2_500))
-                                        .withTimeout(Duration.ofMillis(800)))
+                        ? lan.with(PROBE_INTERVAL, Duration.ofMillis(2_500))
+                                .with(PROBE_TIMEOUT, Duration.ofMillis(800))
                         : lan;
     }
 

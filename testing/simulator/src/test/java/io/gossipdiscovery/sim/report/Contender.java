@@ -1,8 +1,9 @@
 package io.gossipdiscovery.sim.report;
 
+import static io.gossipdiscovery.internal.config.Setting.HEALTH_CEILING;
+import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MAXIMUM_FACTOR;
+
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.config.ProbeConfig;
-import io.gossipdiscovery.internal.config.SuspicionConfig;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimSetup;
 import io.gossipdiscovery.sim.memberlist.MemberlistModel;
@@ -52,23 +53,6 @@ enum Contender {
     }
 
     private static NodeConfig swimConfig() {
-        ProbeConfig probe = LAN.probe();
-        SuspicionConfig suspicion = LAN.suspicion();
-        return NodeConfig.lan()
-                .probe(
-                        it ->
-                                it.withInterval(probe.interval())
-                                        .withTimeout(probe.timeout())
-                                        .withAttempts(probe.attempts())
-                                        .withHelpers(probe.helpers())
-                                        .withHealthCeiling(1))
-                .suspicion(
-                        it ->
-                                it.withMinimum(suspicion.minimum())
-                                        .withMaximumFactor(1)
-                                        .withConfirmations(suspicion.confirmations())
-                                        .withFrozenTimeout(suspicion.frozenTimeout())
-                                        .withIsolationTimeout(suspicion.isolationTimeout())
-                                        .withFlapLimit(suspicion.flapLimit()));
+        return LAN.with(HEALTH_CEILING, 1).with(SUSPICION_MAXIMUM_FACTOR, 1);
     }
 }

@@ -31,7 +31,7 @@ class NodeOptionsTest {
 
         assertThat(config.bind()).isEqualTo(NodeConfig.local().bind().withPorts(7946, 7955));
         assertThat(config.seeds()).hasSize(10).contains("127.0.0.1:7946", "127.0.0.1:7955");
-        assertThat(config.probe()).isEqualTo(NodeConfig.local().probe());
+        assertThat(config.tuning()).isEqualTo(NodeConfig.local().tuning());
     }
 
     @Test
@@ -47,6 +47,6 @@ class NodeOptionsTest {
         assertThat(config.seeds()).containsExactly("shop:7000", "10.0.0.8:7946");
         assertThat(config.bind().advertisedAddress()).isEqualTo("10.0.0.7");
         assertThat(config.labels()).containsEntry("zone", "a");
-        assertThat(config.probe()).isEqualTo(NodeConfig.lan().probe());
+        assertThat(config.tuning()).isEqualTo(NodeConfig.lan().tuning());
     }
 }
