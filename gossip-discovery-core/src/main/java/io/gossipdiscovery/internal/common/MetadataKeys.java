@@ -12,6 +12,9 @@ public final class MetadataKeys {
     /** Either {@code http} or {@code https}. It may differ from the scheme of the instance. */
     public static final String MANAGEMENT_SCHEME = "management.scheme";
 
+    /** The port of a gRPC server, under the name that other gRPC libraries for Spring use. */
+    public static final String GRPC_PORT = "gRPC_port";
+
     /** The fields of a registration at a bridge that only Eureka's clients understand. */
     public static final String EUREKA = "_eureka";
 

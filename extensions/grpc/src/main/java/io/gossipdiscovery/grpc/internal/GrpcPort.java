@@ -1,5 +1,6 @@
 package io.gossipdiscovery.grpc.internal;
 
+import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.model.Instance;
 
 import java.util.HashMap;
@@ -7,8 +8,7 @@ import java.util.Map;
 
 /** Reads an instance's gRPC port from its registration, and adds such a port to a registration. */
 public final class GrpcPort {
-    /** The metadata key that other gRPC libraries for Spring use with Eureka and Consul. */
-    static final String KEY = "gRPC_port";
+    static final String KEY = MetadataKeys.GRPC_PORT;
 
     private static final String SCHEME = "scheme";
 

@@ -7,6 +7,7 @@ import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
+import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
@@ -26,12 +27,6 @@ import java.util.List;
  * bind} and {@code advertise}.
  */
 public final class BindMapping {
-    /** First port that a node tries if {@code bind.port} is not set. */
-    public static final int FIRST_PORT = 7946;
-
-    /** Last port that a node tries if {@code bind.port} is not set. */
-    public static final int LAST_PORT = 7955;
-
     static final String BIND_ADDRESS = "gossip.discovery.bind.address";
     static final String ADVERTISE_ADDRESS = "gossip.discovery.advertise.address";
 
@@ -79,8 +74,8 @@ public final class BindMapping {
                                 .bind()
                                 .withAddress(bound.host())
                                 .withPorts(
-                                        port != null ? port : FIRST_PORT,
-                                        port != null ? port : LAST_PORT)
+                                        port != null ? port : DefaultSeeds.FIRST_PORT,
+                                        port != null ? port : DefaultSeeds.LAST_PORT)
                                 .withAdvertisedAddress(
                                         advertised.equals(bound) ? "" : advertised.host())
                                 .withAdvertisedPort(advertisedPort));

@@ -19,8 +19,8 @@ import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.check
 import io.gossipdiscovery.internal.config.InvalidSettingException;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.Setting;
+import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
-import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
@@ -37,8 +37,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Builds the configuration of the node from the application's settings, and checks them. */
 public final class ConfigMapping {
@@ -136,7 +134,7 @@ public final class ConfigMapping {
     private static List<String> seeds(GossipDiscoveryProperties properties) {
         List<String> given = properties.seeds();
         return given == null
-                ? defaultSeeds(BindMapping.bound(properties))
+                ? DefaultSeeds.of(BindMapping.bound(properties))
                 : seeds(PREFIX + ".seeds", given, properties);
     }
 
@@ -157,24 +155,6 @@ public final class ConfigMapping {
             seeds.add(seed(property + "[" + i + "]", given.get(i), properties));
         }
         return seeds;
-    }
-
-    /**
-     * Returns one loopback seed for each port from 7946 to 7955, so that applications on this
-     * machine find each other. Returns none if this node does not listen on loopback.
-     */
-    static List<String> defaultSeeds(Address bound) {
-        if (!bound.isLoopback()) {
-            return List.of();
-        }
-        Address usual = Address.of(bound.isV4() ? "127.0.0.1" : "::1", bound.port());
-        return Stream.of(bound, usual)
-                .distinct()
-                .flatMap(
-                        host ->
-                                IntStream.rangeClosed(BindMapping.FIRST_PORT, BindMapping.LAST_PORT)
-                                        .mapToObj(port -> host.withPort(port).toString()))
-                .toList();
     }
 
     private static String seed(
@@ -205,7 +185,7 @@ public final class ConfigMapping {
     private static int ownPort(String property, GossipDiscoveryProperties properties) {
         Integer bound = properties.bind().port();
         int advertised = properties.advertise().port();
-        int port = advertised != 0 ? advertised : bound != null ? bound : BindMapping.FIRST_PORT;
+        int port = advertised != 0 ? advertised : bound != null ? bound : DefaultSeeds.FIRST_PORT;
         if (port == 0) {
             throw new InvalidGossipPropertyException(
                     property,

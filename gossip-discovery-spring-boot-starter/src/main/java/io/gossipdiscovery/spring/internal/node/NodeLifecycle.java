@@ -7,7 +7,7 @@ import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.spring.internal.network.BindMapping;
+import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.jspecify.annotations.Nullable;
@@ -177,7 +177,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
             RunningNode node = startNode();
             latest = node;
             running = true;
-            List<String> defaultSeeds = ConfigMapping.defaultSeeds(node.self().address());
+            List<String> defaultSeeds = DefaultSeeds.of(node.self().address());
             viewWaiter = new InitialViewWaiter(node, joinTimeout, defaultSeeds);
         }
     }
@@ -246,8 +246,8 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
                     "Ports {} to {} are in use. This node listens on {} and finds other nodes"
                             + " through these ports. Set gossip.discovery.bind.port to choose a"
                             + " port.",
-                    BindMapping.FIRST_PORT,
-                    BindMapping.LAST_PORT,
+                    DefaultSeeds.FIRST_PORT,
+                    DefaultSeeds.LAST_PORT,
                     node.self().address());
             return node;
         }
@@ -266,8 +266,8 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     private boolean areDefaultPortsTaken(StartFailedException e) {
         BindConfig bind = config.bind();
         return e.reason() == StartFailedException.Reason.PORT_TAKEN
-                && bind.firstPort() == BindMapping.FIRST_PORT
-                && bind.lastPort() == BindMapping.LAST_PORT
+                && bind.firstPort() == DefaultSeeds.FIRST_PORT
+                && bind.lastPort() == DefaultSeeds.LAST_PORT
                 && bind.advertisedPort() == 0;
     }
 }

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.registration;
 
+import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 
@@ -12,9 +13,6 @@ import java.util.TreeMap;
 
 /** Adds metadata with the location of the actuator, which Spring Boot Admin reads. */
 final class ManagementMetadata {
-    private static final String PORT = "management.port";
-    private static final String CONTEXT_PATH = "management.context-path";
-    private static final String SCHEME = "management.scheme";
 
     /**
      * The metadata key for the path of the health endpoint, relative to the actuator's context
@@ -41,23 +39,25 @@ final class ManagementMetadata {
                 environment.getProperty("management.endpoints.web.base-path", "/actuator");
         Map<String, String> metadata = new TreeMap<>(instance.metadata());
         if (separate != null) {
-            metadata.putIfAbsent(PORT, String.valueOf(separate.port()));
+            metadata.putIfAbsent(MetadataKeys.MANAGEMENT_PORT, String.valueOf(separate.port()));
             metadata.putIfAbsent(
-                    CONTEXT_PATH,
+                    MetadataKeys.MANAGEMENT_PATH,
                     environment.getProperty("management.server.base-path", "") + endpoints);
-            metadata.putIfAbsent(SCHEME, separate.isSecure() ? "https" : "http");
+            metadata.putIfAbsent(
+                    MetadataKeys.MANAGEMENT_SCHEME, separate.isSecure() ? "https" : "http");
             Address address = separate.address();
             if (address != null && ApplicationInstance.isReachable(address, node)) {
                 metadata.putIfAbsent(Instance.MANAGEMENT_ADDRESS, address.host());
             }
         } else if (main.containerPath() != null && instance.port() > 0) {
-            metadata.putIfAbsent(PORT, String.valueOf(instance.port()));
+            metadata.putIfAbsent(MetadataKeys.MANAGEMENT_PORT, String.valueOf(instance.port()));
             metadata.putIfAbsent(
-                    CONTEXT_PATH, main.containerPath() + dispatcherPath(environment) + endpoints);
+                    MetadataKeys.MANAGEMENT_PATH,
+                    main.containerPath() + dispatcherPath(environment) + endpoints);
         } else if (environment.containsProperty("local.management.port") && main.port() > 0) {
-            metadata.putIfAbsent(PORT, String.valueOf(main.port()));
+            metadata.putIfAbsent(MetadataKeys.MANAGEMENT_PORT, String.valueOf(main.port()));
             metadata.putIfAbsent(
-                    CONTEXT_PATH,
+                    MetadataKeys.MANAGEMENT_PATH,
                     environment.getProperty("server.servlet.context-path", "")
                             + dispatcherPath(environment)
                             + endpoints);

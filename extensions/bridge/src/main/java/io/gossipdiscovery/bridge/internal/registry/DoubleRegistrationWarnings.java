@@ -2,6 +2,7 @@ package io.gossipdiscovery.bridge.internal.registry;
 
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -25,7 +26,8 @@ public final class DoubleRegistrationWarnings {
     /**
      * The metadata keys that are added automatically to a Spring application's Eureka registration.
      */
-    private static final Set<String> AUTOMATIC = Set.of("management.port", "jmx.port", "gossip-id");
+    private static final Set<String> AUTOMATIC =
+            Set.of(MetadataKeys.MANAGEMENT_PORT, "jmx.port", "gossip-id");
 
     private static final Logger log = BackgroundLog.getLogger(DoubleRegistrationWarnings.class);
 

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.bridge.internal.registry;
 
 import io.gossipdiscovery.internal.catalog.records.InstanceHostValidator;
+import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 
@@ -85,10 +86,10 @@ public enum EurekaField {
             case SECURE_PORT -> instance.secure() ? String.valueOf(instance.port()) : "443";
             case HOME_URL -> scheme + "://" + authority(instance) + "/";
             case HEALTH_URL ->
-                    metadata.getOrDefault("management.scheme", scheme)
+                    metadata.getOrDefault(MetadataKeys.MANAGEMENT_SCHEME, scheme)
                             + "://"
                             + authority(instance)
-                            + metadata.getOrDefault("management.context-path", "/actuator")
+                            + metadata.getOrDefault(MetadataKeys.MANAGEMENT_PATH, "/actuator")
                             + "/"
                             + metadata.getOrDefault("health.path", "health");
             case STATUS_URL ->
@@ -151,7 +152,9 @@ public enum EurekaField {
     private String authority(Instance instance) {
         Map<String, String> metadata = this == HOME_URL ? Map.of() : instance.metadata();
         String host = metadata.getOrDefault(Instance.MANAGEMENT_ADDRESS, instance.host());
-        String port = metadata.getOrDefault("management.port", String.valueOf(instance.port()));
+        String port =
+                metadata.getOrDefault(
+                        MetadataKeys.MANAGEMENT_PORT, String.valueOf(instance.port()));
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 }

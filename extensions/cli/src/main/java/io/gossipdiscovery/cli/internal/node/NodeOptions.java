@@ -6,6 +6,7 @@ import io.gossipdiscovery.config.StartFailedException;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
@@ -20,7 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * The command line options for a node's addresses, with the same defaults as the Spring Boot
@@ -107,7 +107,7 @@ final class NodeOptions {
         Address bound = ip("--bind", bind);
         List<String> seeds =
                 shared.seeds().isEmpty()
-                        ? defaultSeeds(bound)
+                        ? DefaultSeeds.of(bound)
                         : shared.seeds().stream().map(this::seed).toList();
         Address advertised = advertise.isEmpty() ? bound : ip("--advertise", advertise);
         if (advertised.isLoopback()) {
@@ -121,21 +121,15 @@ final class NodeOptions {
                         it ->
                                 it.withAddress(bound.host())
                                         .withPorts(
-                                                bindPort == null ? DefaultPort.FIRST : bindPort,
-                                                bindPort == null ? DefaultPort.LAST : bindPort)
+                                                bindPort == null
+                                                        ? DefaultSeeds.FIRST_PORT
+                                                        : bindPort,
+                                                bindPort == null
+                                                        ? DefaultSeeds.LAST_PORT
+                                                        : bindPort)
                                         .withAdvertisedAddress(
                                                 advertised.equals(bound) ? "" : advertised.host())
                                         .withAdvertisedPort(advertisePort));
-    }
-
-    private static List<String> defaultSeeds(Address bound) {
-        if (!bound.isLoopback()) {
-            return List.of();
-        }
-        return Stream.of(bound, Address.of(bound.isV4() ? "127.0.0.1" : "::1", 1))
-                .distinct()
-                .flatMap(host -> DefaultPort.at(host).stream())
-                .toList();
     }
 
     /**

@@ -3,10 +3,10 @@ package io.gossipdiscovery.sites.internal.imports;
 import io.gossipdiscovery.bridge.internal.access.Party;
 import io.gossipdiscovery.bridge.internal.registry.InstanceQuota;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
+import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.sites.internal.link.SharedMetadata;
 import io.netty.util.NetUtil;
 
 import java.net.InetAddress;
@@ -82,10 +82,10 @@ final class LocalAddresses {
         String port = String.valueOf(instance.port());
         return List.of(
                 host + " " + port,
-                host + " " + number(metadata.getOrDefault(SharedMetadata.GRPC_PORT, port)),
+                host + " " + number(metadata.getOrDefault(MetadataKeys.GRPC_PORT, port)),
                 normal(metadata.getOrDefault(Instance.MANAGEMENT_ADDRESS, host))
                         + " "
-                        + metadata.getOrDefault("management.port", port));
+                        + metadata.getOrDefault(MetadataKeys.MANAGEMENT_PORT, port));
     }
 
     private static String number(String text) {

@@ -4,6 +4,7 @@ import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.registry.EurekaField;
 import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.model.Instance;
 
 import java.util.List;
@@ -87,11 +88,11 @@ public final class Ingress {
         all.forEach(it -> metadata.entrySet().retainAll(it.metadata().entrySet()));
         List<String> hosts = entries.stream().flatMap(Ingress::hosts).distinct().toList();
         metadata.values().removeIf(value -> hosts.stream().anyMatch(value::contains));
-        metadata.remove(SharedMetadata.GRPC_PORT);
+        metadata.remove(MetadataKeys.GRPC_PORT);
         metadata.remove(SCHEME);
         metadata.replace("secure", String.valueOf(isSecure)); // Spring Cloud Consul reads it
-        if (all.stream().allMatch(it -> it.metadata().containsKey(SharedMetadata.GRPC_PORT))) {
-            metadata.put(SharedMetadata.GRPC_PORT, String.valueOf(port));
+        if (all.stream().allMatch(it -> it.metadata().containsKey(MetadataKeys.GRPC_PORT))) {
+            metadata.put(MetadataKeys.GRPC_PORT, String.valueOf(port));
         }
         if (all.stream()
                 .allMatch(it -> it.metadata().getOrDefault(SCHEME, "").matches("(?i)grpcs?"))) {
@@ -105,7 +106,7 @@ public final class Ingress {
         try {
             return ingress.withMetadata(metadata);
         } catch (IllegalArgumentException e) { // The metadata exceeds its size limit.
-            metadata.keySet().retainAll(List.of(SCHEME, SharedMetadata.GRPC_PORT));
+            metadata.keySet().retainAll(List.of(SCHEME, MetadataKeys.GRPC_PORT));
             return ingress.withMetadata(metadata);
         }
     }

@@ -6,9 +6,6 @@ import java.util.regex.Pattern;
 
 /** Decides which metadata may go from one site to another. Both ends of a link apply it. */
 public final class SharedMetadata {
-    /** The port of an instance's gRPC server. */
-    public static final String GRPC_PORT = "gRPC_port";
-
     private static final Pattern STAYS =
             Pattern.compile(
                     String.join(
