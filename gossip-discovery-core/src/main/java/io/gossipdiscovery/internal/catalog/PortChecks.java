@@ -6,8 +6,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.ServiceName;
 
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -54,12 +52,16 @@ public final class PortChecks {
     /** A result is stale if the next check follows later than this. */
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    /** How long a schedule is remembered after its next check would have been due. */
+    private static final long MEMORY_NANOS = TimeUnit.HOURS.toNanos(1);
+
     /** In a cluster with more nodes than this, the interval grows with their number. */
     private static final int CHECKS_PER_SECOND = 50;
 
     private final List<Balancer> balancers = new ArrayList<>();
     private final Map<Key, Schedule> schedules = new HashMap<>();
     private int running;
+    private boolean isIdle = true;
     private long waitNanos;
 
     /**
@@ -93,12 +95,19 @@ public final class PortChecks {
     public record BalancerCheck(Balancer balancer, Caller.Check request, long startNanos)
             implements Check {}
 
-    /** A port, and the load balancer that wants it checked, or null for the catalog. */
-    private record Key(Target target, @Nullable Balancer balancer) {
+    /**
+     * A port to check.
+     *
+     * @param owner the load balancer that asks, or the node that ran the instance, so that a new
+     *     process at the address has a new schedule
+     */
+    private record Key(Target target, Object owner) {
         static Key of(Check check) {
-            return check instanceof BalancerCheck it
-                    ? new Key(it.request.target(), it.balancer)
-                    : new Key(Target.of(((InstanceCheck) check).instance), null);
+            if (check instanceof BalancerCheck it) {
+                return new Key(it.request.target(), it.balancer);
+            }
+            InstanceCheck it = (InstanceCheck) check;
+            return new Key(Target.of(it.instance), it.node);
         }
     }
 
@@ -160,23 +169,31 @@ public final class PortChecks {
             Optional<NodeId> node = first.held == null ? Optional.of(first.node) : Optional.empty();
             want(wanted, new InstanceCheck(first.instance, node, nowNanos), isCalled, interval);
         }
-        // A load balancer may ask for the same port again and again, so its last check is
-        // remembered for one interval.
         schedules
                 .entrySet()
                 .removeIf(
                         it ->
                                 !wanted.containsKey(it.getKey())
-                                        && !it.getValue().isRunning
-                                        && (it.getKey().balancer == null
-                                                || nowNanos - it.getValue().startNanos
-                                                        >= INTERVAL_NANOS));
+                                        && mayForget(it.getValue(), nowNanos));
+        isIdle = wanted.isEmpty();
         waitNanos =
                 wanted.values().stream()
                         .mapToLong(it -> -it.lateNanos)
                         .filter(it -> it > 0)
                         .reduce(INTERVAL_NANOS, Math::min);
         return startDue(wanted.values(), nowNanos);
+    }
+
+    /**
+     * A schedule outlives the reason for its checks. Otherwise, an instance that comes into doubt
+     * again and again would be checked at once each time.
+     */
+    private boolean mayForget(Schedule it, long nowNanos) {
+        boolean hasAccepted = it.acceptedPauseNanos > FIRST_PAUSE_NANOS;
+        return !it.isRunning
+                && (!hasAccepted
+                        || nowNanos - it.startNanos > it.pauseNanos + MEMORY_NANOS
+                        || schedules.size() > UnconfirmedInstances.MAX_ROWS);
     }
 
     private void want(Map<Key, Due> wanted, Check check, boolean isCalled, long intervalNanos) {
@@ -241,7 +258,7 @@ public final class PortChecks {
 
     /** Returns whether the last {@link #start} found no port to check. */
     boolean isIdle() {
-        return schedules.isEmpty();
+        return isIdle;
     }
 
     /**

@@ -253,6 +253,20 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
+    void anInstanceThatComesIntoDoubtAgainAndAgainDoesNotStartThePausesAgain() {
+        isCalling = false;
+
+        for (int minute = 0; minute < 600; minute++) {
+            set(2, MemberStatus.SUSPECT);
+            pass(Duration.ofSeconds(20));
+            set(2, MemberStatus.ALIVE);
+            pass(Duration.ofSeconds(40));
+        }
+
+        assertThat(checks).isBetween(1, 15);
+    }
+
+    @Test
     void failedChecksDoNotStartThePausesAgain() {
         isCalling = false;
         lose(2);

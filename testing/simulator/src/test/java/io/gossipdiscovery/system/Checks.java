@@ -5,6 +5,7 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.catalog.UnconfirmedInstances;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.ServiceName;
@@ -53,6 +54,9 @@ final class Checks {
     /** Eureka evicts nobody while this share of its clients sends no heartbeats. */
     private static final double SELF_PRESERVATION = 0.15;
 
+    /** Half of the connections without a login after which MariaDB blocks a host. */
+    private static final int HARMLESS_CHECKS = 50;
+
     private static final Scope[] DISCOVERY = {Scope.GOSSIP, Scope.BRIDGES, Scope.LINKS};
 
     private final World world;
@@ -80,6 +84,11 @@ final class Checks {
 
         /** Since when each candidate has been one for which nobody vouches. */
         Map<Program, Duration> doubtedSince = Map.of();
+
+        /**
+         * For how many seconds with peers nobody has announced each instance that forbids checks.
+         */
+        Map<Program, Long> uncheckedSeconds = Map.of();
 
         Observed(Duration now) {
             succeededAt = now;
@@ -110,6 +119,45 @@ final class Checks {
             }
         }
         servingBridges().forEach(this::checkListing);
+        servingBridges().forEach(this::checkKilledClients);
+    }
+
+    /**
+     * A node that calls nothing stays far below the number of connections that MariaDB tolerates.
+     */
+    void checkHarmlessChecks() {
+        List<NodeProcess> calling = home.callers.stream().map(it -> it.process).toList();
+        for (SimSite site : world.sites.values()) {
+            for (NodeProcess process : site.processes) {
+                if (!calling.contains(process)
+                        && process.acceptedChecks.values().stream()
+                                .anyMatch(it -> it > HARMLESS_CHECKS)) {
+                    throw world.violation(
+                            "%s calls nothing, but has connected to %s"
+                                    .formatted(process, process.acceptedChecks));
+                }
+            }
+        }
+    }
+
+    /** Unlike Eureka, a bridge stops listing a killed client even during self-preservation. */
+    private void checkKilledClients(SimBridge bridge) {
+        for (EurekaClient client : vanishedClients()) {
+            Program program = client.program;
+            Duration endedAt = Objects.requireNonNull(program.endedAt);
+            if (program.port == Result.REFUSED
+                    && program.instance.canBeProbed()
+                    && hasPassed(
+                            EurekaClient.LEASE.plus(REMOVAL),
+                            Collections.max(List.of(endedAt, bridge.startedAt)))
+                    && faults.isCalm(world.since(endedAt).plus(ALL_CLEAR), DISCOVERY)
+                    && servingBridges()
+                            .allMatch(
+                                    it -> hasPassed(EurekaClient.LEASE.plus(REMOVAL), it.startedAt))
+                    && bridge.lists(program)) {
+                throw world.violation("%s was killed, but %s".formatted(program, bridge));
+            }
+        }
     }
 
     private void call(SimCaller caller, String service, List<Problem> problems) {
@@ -127,6 +175,7 @@ final class Checks {
         if (seen.control.stream().anyMatch(this::expiresByItsLease)) {
             seen.control = List.of();
         }
+        checkExpiry(caller, route, seen);
         checkRemovals(caller, route, seen);
         checkLoad(caller, route, seen);
 
@@ -170,6 +219,35 @@ final class Checks {
 
     private static boolean isExempt(String observer, Program program) {
         return program.reusedAt != null && !program.seenClosedBy.contains(observer);
+    }
+
+    /**
+     * The stated exception from rule 1: an instance that forbids checks expires, and not earlier.
+     */
+    private void checkExpiry(SimCaller caller, Route route, Observed seen) {
+        boolean hasPeers =
+                caller.process.members().stream()
+                        .skip(1)
+                        .anyMatch(it -> it.status().isLive() && !it.isUnresponsive());
+        long limit = UnconfirmedInstances.EXPIRY.toSeconds();
+        Map<Program, Long> seconds = new HashMap<>();
+        for (Candidate<CatalogEntry> candidate : route.candidates()) {
+            CatalogEntry entry = candidate.instance();
+            if (!entry.isAnnounced() && !entry.instance().canBeProbed()) {
+                Program program = world.program(entry.instance().host());
+                seconds.put(
+                        program,
+                        seen.uncheckedSeconds.getOrDefault(program, 0L) + (hasPeers ? 1 : 0));
+            }
+        }
+        seen.uncheckedSeconds = seconds;
+        if (seconds.values().stream().anyMatch(it -> it > limit + REMOVAL.toSeconds())) {
+            throw world.violation(
+                    "%s has not let these expire: %s".formatted(caller.process, seconds));
+        }
+        if (seconds.values().stream().anyMatch(it -> it >= limit - REMOVAL.toSeconds())) {
+            seen.control = List.of();
+        }
     }
 
     /** An instance has the capacity to take over the calls of one sibling, but not more. */

@@ -48,6 +48,9 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
     /** When a firewall last rejected a check of each host, which looks like a closed port. */
     final Map<String, Duration> rejectedAt = new HashMap<>();
 
+    /** How many of the catalog's checks each host has accepted from this process. */
+    final Map<String, Integer> acceptedChecks = new HashMap<>();
+
     private final SimNode node;
     private final CatalogKeeper keeper = new CatalogKeeper();
     private final HeldInstanceClaims claims = new HeldInstanceClaims(RecordCodec::size);
@@ -171,6 +174,9 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
                     it.instance().host(),
                     PortChecks.TIMEOUT,
                     result -> {
+                        if (result == Result.ACCEPTED) {
+                            acceptedChecks.merge(it.instance().host(), 1, Integer::sum);
+                        }
                         keeper.checked(it, result, nanoTime());
                         advance();
                     });

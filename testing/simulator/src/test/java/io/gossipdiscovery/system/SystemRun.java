@@ -58,6 +58,7 @@ final class SystemRun {
         }
         runFor(Checks.ALL_CLEAR.plus(WARM_UP));
         checks.checkHealed();
+        checks.checkHarmlessChecks();
         if (!home.linked.isEmpty() && world.random.nextBoolean()) {
             removeOnPurpose();
         }
