@@ -33,8 +33,9 @@ public final class NodeReader {
     }
 
     /**
-     * Returns the services that the first answering seed knows. This blocks the calling thread, for
-     * a few seconds for each seed that does not answer.
+     * Returns the catalog of the first seed that answers, with the states and routes that the seed
+     * has computed. This blocks the calling thread, for a few seconds for each seed that does not
+     * answer.
      *
      * @throws IOException if no seed answers. The message gives the reason, such as a different key
      *     or an incompatible release

@@ -268,6 +268,21 @@ public final class Router {
             CatalogEntry entry,
             InstanceState state,
             String site) {
+        Candidate<CatalogEntry> candidate = candidateOf(entry, site);
+        Integer rank = LAST_RESORTS.get(rankedAs(entry, state));
+        if (rank != null) {
+            candidates.add(candidate.withPriority(Priority.LAST_RESORT, rank));
+        } else if (isHealthy(state) || state == STANDBY) {
+            candidates.add(candidate);
+        }
+    }
+
+    /**
+     * Returns an entry as a candidate that is not a last resort.
+     *
+     * @param site the site to which calls fail over, or an empty string if this is no failover
+     */
+    public static Candidate<CatalogEntry> candidateOf(CatalogEntry entry, String site) {
         // The load balancer starts its statistics again when this value changes. A held instance
         // can move to another node without a restart, so its claim is used.
         Object process = entry.hold().<Object>map(CatalogEntry.Hold::claim).orElse(entry.node());
@@ -280,12 +295,7 @@ public final class Router {
                             .withSite(site)
                             .withSiteWeight(entry.siteWeight());
         }
-        Integer rank = LAST_RESORTS.get(rankedAs(entry, state));
-        if (rank != null) {
-            candidates.add(candidate.withPriority(Priority.LAST_RESORT, rank));
-        } else if (isHealthy(state) || state == STANDBY) {
-            candidates.add(candidate);
-        }
+        return candidate;
     }
 
     /**

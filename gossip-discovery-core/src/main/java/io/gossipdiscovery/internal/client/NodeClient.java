@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.client;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.catalog.CatalogKeeper;
+import io.gossipdiscovery.internal.catalog.records.InstanceHostValidator;
 import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -41,6 +41,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Queries nodes over TCP without joining their cluster. The command line and {@code NodeReader} are
@@ -134,13 +135,16 @@ public final class NodeClient {
         }
     }
 
-    /** Returns the services of the cluster, as known to the first seed that answers. */
+    /**
+     * Returns the catalog of the first seed that answers. Instances whose host is unusable from
+     * this machine are omitted.
+     */
     public Catalog catalog() throws IOException {
         IOException failure = new IOException("the seeds lead to no address");
         boolean isReasonKnown = false;
         for (Address seed : seeds.resolve()) {
             try {
-                return CatalogKeeper.catalogOf(membersOfSeed(seed));
+                return usableCatalog(seed);
             } catch (VersionConflictException | WrongKeyException e) {
                 failure = e;
                 isReasonKnown = true;
@@ -151,6 +155,18 @@ public final class NodeClient {
             }
         }
         throw failure;
+    }
+
+    private Catalog usableCatalog(Address seed) throws IOException {
+        Query.Routes query = new Query.Routes(Optional.empty());
+        Answer answer = ask(seed, new Message.Query(query.encode()));
+        return decode(query, answer)
+                .catalog()
+                .without(
+                        it ->
+                                new InstanceHostValidator(it.node().address(), answer.here())
+                                        .problem(it.instance())
+                                        .isPresent());
     }
 
     /**
@@ -210,6 +226,11 @@ public final class NodeClient {
      */
     public <A> A query(Address node, Query<A> query) throws IOException {
         return decode(query, askMember(node, new Message.Query(query.encode())));
+    }
+
+    /** Like {@link #query}, but accepts the answer of any node of the cluster. */
+    public <A> A querySeed(Address seed, Query<A> query) throws IOException {
+        return decode(query, ask(seed, new Message.Query(query.encode())));
     }
 
     private static <A> A decode(Query<A> query, Answer answer) throws IOException {

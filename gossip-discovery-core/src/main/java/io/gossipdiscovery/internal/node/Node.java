@@ -7,6 +7,7 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.engine.Engine;
 import io.gossipdiscovery.internal.node.engine.Supervisor;
 import io.gossipdiscovery.internal.report.EncryptionStatus;
+import io.gossipdiscovery.internal.report.NodeRoutes;
 import io.gossipdiscovery.internal.report.QueryResponder;
 import io.gossipdiscovery.internal.report.SettingsComparison;
 import io.gossipdiscovery.internal.report.history.ClusterEventLogger;
@@ -145,7 +146,11 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         view = new NodeState(self, threads, network);
         history =
                 new History(self, CLOCK, eventLoop.counters()::bytes, new ClusterEventLogger(log));
-        queries = new QueryResponder(history, () -> SelfDescription.report(this));
+        queries =
+                new QueryResponder(
+                        history,
+                        () -> SelfDescription.report(this),
+                        service -> NodeRoutes.of(view.members(), view.catalog(), service));
         view.recordWith(history::catalogChanged);
         warnings = new WarningLogger(view, !seeds.answers().isEmpty());
         problems = new ProblemMonitor(view);

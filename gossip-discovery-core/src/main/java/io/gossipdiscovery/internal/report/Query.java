@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.report;
 
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.records.InstanceCodec;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.swim.message.Codec;
@@ -65,7 +66,8 @@ public sealed interface Query<A> {
                         new Traffic(),
                         new Details(Codec.ANY_NODE.address()),
                         new Ended(),
-                        new Report());
+                        new Report(),
+                        new Routes(Optional.empty()));
         return codec.oneOf(kinds, query, (it, fields) -> it.readOrWrite(fields));
     }
 
@@ -207,6 +209,33 @@ public sealed interface Query<A> {
         @Override
         public NodeReport anyAnswer() {
             return new NodeReport(new TreeMap<>(), List.of(), List.of());
+        }
+    }
+
+    /**
+     * Asks for the node's catalog, with the state of each instance and the route of each service.
+     *
+     * @param service the only name whose instances and route are wanted, or empty for all
+     */
+    record Routes(Optional<String> service) implements Query<NodeRoutes> {
+        @Override
+        public Routes readOrWrite(Codec codec) {
+            return new Routes(
+                    Optional.ofNullable(
+                            codec.optional(
+                                    service.orElse(null), "", it -> CatalogCodec.name(codec, it))));
+        }
+
+        @Override
+        public NodeRoutes readOrWrite(Codec codec, NodeRoutes answer) {
+            return new NodeRoutes(
+                    codec.list(answer.live(), Codec.ANY_NODE.address(), codec::address),
+                    CatalogCodec.readOrWrite(codec, answer.catalog()));
+        }
+
+        @Override
+        public NodeRoutes anyAnswer() {
+            return NodeRoutes.of(List.of(), CatalogSnapshot.empty(), Optional.empty());
         }
     }
 }

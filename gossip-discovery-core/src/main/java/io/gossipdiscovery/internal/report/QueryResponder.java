@@ -6,16 +6,22 @@ import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Answers the {@linkplain Query queries} of read-only clients from what a node knows. */
 public final class QueryResponder {
     private final History history;
     private final Supplier<NodeReport> report;
+    private final Function<Optional<String>, NodeRoutes> routes;
 
-    public QueryResponder(History history, Supplier<NodeReport> report) {
+    public QueryResponder(
+            History history,
+            Supplier<NodeReport> report,
+            Function<Optional<String>, NodeRoutes> routes) {
         this.history = history;
         this.report = report;
+        this.routes = routes;
     }
 
     /**
@@ -34,6 +40,8 @@ public final class QueryResponder {
             return Optional.of(it.encodeAnswer(history.endedInstances()));
         } else if (query instanceof Query.Report it) {
             return Optional.of(it.encodeAnswer(report.get()));
+        } else if (query instanceof Query.Routes it) {
+            return Optional.of(it.encodeAnswer(routes.apply(it.service())));
         }
         return Optional.empty();
     }

@@ -2,12 +2,19 @@ package io.gossipdiscovery.internal.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.NodeMetadata;
 
 import org.junit.jupiter.api.Test;
 
@@ -32,10 +39,18 @@ class QueryTest {
     void eachQueryHasItsBytes() {
         Map<Query<?>, String> queries =
                 Map.of(
-                        new Query.Traffic(), "0100",
-                        new Query.Details(NODE.address()), "0207040a0000011f0a",
-                        new Query.Ended(), "0300",
-                        new Query.Report(), "0400");
+                        new Query.Traffic(),
+                        "0100",
+                        new Query.Details(NODE.address()),
+                        "0207040a0000011f0a",
+                        new Query.Ended(),
+                        "0300",
+                        new Query.Report(),
+                        "0400",
+                        new Query.Routes(Optional.empty()),
+                        "050100",
+                        new Query.Routes(Optional.of("s")),
+                        "0503010173");
 
         queries.forEach(
                 (query, hex) -> {
@@ -109,6 +124,84 @@ class QueryTest {
                 new Query.Report(),
                 report,
                 more -> "01016b0176" + "01" + group("01730169" + more) + "01016e" + more);
+    }
+
+    @Test
+    void routesHaveTheirBytesAndCanGetFields() {
+        Instance up = Instance.of("s", "a", "h", 80);
+        Instance down = up.withId("b").withStatus(InstanceStatus.DOWN);
+        Member member =
+                new Member(
+                        NODE,
+                        MemberStatus.ALIVE,
+                        1,
+                        Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(up, down))));
+        Catalog catalog = CatalogKeeper.catalogOf(List.of(member));
+        Query.Routes query = new Query.Routes(Optional.empty());
+        UnaryOperator<String> hex =
+                more ->
+                        String.join(
+                                "",
+                                "01040a0000011f0a", // the live members
+                                "02", // the entries
+                                group(
+                                        NODE_BYTES
+                                                + "0d01730161000168005000000000"
+                                                + "025550"
+                                                + "010000"
+                                                + more),
+                                group(
+                                        NODE_BYTES
+                                                + "0d01730162000168005000040000"
+                                                + "04444f574e"
+                                                + "010000"
+                                                + more),
+                                "%02x".formatted(catalog.version()),
+                                "010173" + "00" + "00", // the names, no sites, and no home
+                                "010173",
+                                group(
+                                        "020001"
+                                                + "00"
+                                                + "00"
+                                                + "01"
+                                                + group("00000000" + more)
+                                                + "0100"
+                                                + "010104444f574e"
+                                                + "00"
+                                                + "00"
+                                                + "00"
+                                                + more),
+                                more);
+
+        assertThat(query.encodeAnswer(NodeRoutes.of(List.of(member), catalog, Optional.empty())))
+                .isEqualTo(bytes(hex.apply("")));
+        Route route =
+                query.decodeAnswer(bytes(hex.apply(NEW_FIELD))).orElseThrow().catalog().route("S");
+        assertThat(route.instances()).containsExactly(up);
+        assertThat(route.candidates()).isEqualTo(catalog.route("s").candidates());
+        assertThat(route.leftOut()).isEqualTo(catalog.route("s").leftOut());
+        assertThat(query.decodeAnswer(bytes(hex.apply("").replace("020001", "020002")))).isEmpty();
+    }
+
+    @Test
+    void aReaderRoutesAroundTheInstancesThatItCannotUse() {
+        Instance local = Instance.of("s", "a", "127.0.0.1", 80);
+        Instance draining = Instance.of("s", "b", "h", 80).withStatus(InstanceStatus.DRAINING);
+        Member member =
+                new Member(
+                        NODE,
+                        MemberStatus.ALIVE,
+                        1,
+                        Optional.of(
+                                new NodeMetadata(1, new TreeMap<>(), List.of(local, draining))));
+        ReportedCatalog reported =
+                ReportedCatalog.of(CatalogKeeper.catalogOf(List.of(member)), Optional.empty());
+
+        Catalog usable = reported.without(it -> it.instance().equals(local));
+
+        assertThat(reported.route("s").instances()).containsExactly(local);
+        assertThat(usable.all("s")).map(CatalogEntry::instance).containsExactly(draining);
+        assertThat(usable.route("s").instances()).containsExactly(draining);
     }
 
     /** Checks an answer's bytes, which a function returns with further fields in each group. */

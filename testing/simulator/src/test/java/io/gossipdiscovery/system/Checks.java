@@ -62,6 +62,7 @@ final class Checks {
     private final World world;
     private final SimSite home;
     private final Faults faults;
+    private final ReportedRoutes reportedRoutes = new ReportedRoutes();
     private final Map<SimCaller, Map<String, Observed>> observed = new HashMap<>();
 
     /** The clients that each bridge has listed while discovery worked. */
@@ -120,6 +121,12 @@ final class Checks {
         }
         servingBridges().forEach(this::checkListing);
         servingBridges().forEach(this::checkKilledClients);
+        List<String> called = home.callers.stream().flatMap(it -> it.services().stream()).toList();
+        for (NodeProcess process : home.processes) {
+            if (process.isRunning()) {
+                reportedRoutes.check(world, process, called);
+            }
+        }
     }
 
     /**

@@ -3,6 +3,7 @@ package io.gossipdiscovery.cli.internal;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.report.Query;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 
@@ -15,6 +16,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -62,17 +64,22 @@ public final class ClusterClient {
     }
 
     /**
-     * Fetches the member list from the first node that answers, starting with the node that
-     * answered last time.
+     * Fetches the members and the catalog from the first node that answers, starting with the node
+     * that answered last time.
      */
     public ClusterView view() throws NoAnswerException {
+        return view(Optional.empty());
+    }
+
+    /** Like {@link #view()}, but fetches the instances of only one service if one is given. */
+    public ClusterView view(Optional<String> service) throws NoAnswerException {
         Set<Address> candidates = new LinkedHashSet<>(known);
         List<Address> seedAddresses = seeds.resolve();
         candidates.addAll(seedAddresses);
         NoAnswerException failure = null;
         for (Address node : candidates) {
             try {
-                ClusterView view = view(node, seedAddresses.contains(node));
+                ClusterView view = view(node, seedAddresses.contains(node), service);
                 known.clear();
                 known.add(node);
                 known.addAll(view.live());
@@ -95,15 +102,22 @@ public final class ClusterClient {
                         null);
     }
 
-    /** Fetches the member list from the node that advertises the given address. */
+    /** Fetches the members and the catalog from the node that advertises the given address. */
     public ClusterView view(Address node) throws NoAnswerException {
-        return view(node, false);
+        return view(node, false, Optional.empty());
     }
 
-    private ClusterView view(Address node, boolean isSeed) throws NoAnswerException {
+    private ClusterView view(Address node, boolean isSeed, Optional<String> service)
+            throws NoAnswerException {
         try {
-            return new ClusterView(
-                    node, isSeed ? reader.membersOfSeed(node) : reader.members(node));
+            Query.Routes query = new Query.Routes(service);
+            return isSeed
+                    ? new ClusterView(
+                            node,
+                            reader.membersOfSeed(node),
+                            reader.querySeed(node, query).catalog())
+                    : new ClusterView(
+                            node, reader.members(node), reader.query(node, query).catalog());
         } catch (NodeClient.VersionConflictException | NodeClient.WrongNodeException e) {
             throw new NoAnswerException(e.getMessage() + ".", e);
         } catch (IOException e) {

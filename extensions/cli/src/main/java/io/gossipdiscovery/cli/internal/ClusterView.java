@@ -2,12 +2,11 @@ package io.gossipdiscovery.cli.internal;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.ClientView;
-import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.report.ProblemTracker;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -27,34 +26,31 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** What one node knows about the cluster. */
-public record ClusterView(Address node, List<Member> members) {
-
-    public Catalog catalog() {
-        return CatalogKeeper.catalogOf(members);
-    }
+/**
+ * What one node knows about the cluster.
+ *
+ * @param catalog the node's own catalog, with the routes that it has computed
+ */
+public record ClusterView(Address node, List<Member> members, Catalog catalog) {
 
     /**
-     * Returns the problems of the given kinds that can be derived from the member list. Problems
-     * that only show in an application's calls are not included.
+     * Returns the problems of the given kinds that can be derived from the members and the catalog.
+     * Problems that only show in an application's calls are not included.
      */
     public List<Problem> problems(Predicate<ProblemKind> kinds) {
-        return ProblemTracker.snapshot(catalog(), members).stream()
+        return ProblemTracker.snapshot(catalog, members).stream()
                 .filter(it -> kinds.test(it.kind()))
                 .toList();
-    }
-
-    /**
-     * Returns the instances of a service that an application would call if it had no filters and
-     * had seen no failures.
-     */
-    public static Route route(Catalog catalog, String service) {
-        return catalog.route(service);
     }
 
     /** Returns the instances of a route that are alive, omitting suspect and dead instances. */
     public static List<CatalogEntry> replying(Route route) {
         return route.entries().stream().filter(it -> !it.state().mayHaveStopped()).toList();
+    }
+
+    /** Returns whether a route leads to an instance that replies, without failing over. */
+    public static boolean isCalledHere(Route route) {
+        return route.failover().isEmpty() && !replying(route).isEmpty();
     }
 
     /** Returns whether the service has instances, and none of them replies. */
@@ -68,8 +64,13 @@ public record ClusterView(Address node, List<Member> members) {
      * working, but instances in other sites that only take failover calls do not.
      */
     public static boolean isDown(Catalog catalog, String service) {
-        Router router = Router.create().withInstancesWithoutPort().withoutFailover();
-        return replying(router.route(catalog, service)).isEmpty();
+        Route route = catalog.route(service);
+        return !isCalledHere(route)
+                && route.leftOut().entrySet().stream()
+                        .noneMatch(
+                                it ->
+                                        it.getValue() == InstanceState.NO_PORT
+                                                && !it.getKey().state().mayHaveStopped());
     }
 
     /**
@@ -77,7 +78,7 @@ public record ClusterView(Address node, List<Member> members) {
      * failing over.
      */
     public static Optional<String> failoverText(Catalog catalog, String service) {
-        Route route = route(catalog, service);
+        Route route = catalog.route(service);
         String how = route.isFallback() ? " as a last resort" : "";
         return route.failover().map(it -> service + ": " + it.text() + how);
     }
@@ -116,7 +117,6 @@ public record ClusterView(Address node, List<Member> members) {
      * its id, name or address.
      */
     public Optional<CatalogEntry> findHeld(String text) {
-        Catalog catalog = catalog();
         return catalog.services().stream()
                 .flatMap(service -> catalog.all(service).stream())
                 .filter(entry -> entry.isHeld() && entry.site().isEmpty())
@@ -128,7 +128,6 @@ public record ClusterView(Address node, List<Member> members) {
      * Finds an instance of another site by its id, its id with the site, its name or its address.
      */
     public Optional<CatalogEntry> findImport(String text) {
-        Catalog catalog = catalog();
         return imported(catalog).stream()
                 .flatMap(name -> catalog.all(name).stream())
                 .filter(
@@ -151,7 +150,6 @@ public record ClusterView(Address node, List<Member> members) {
         for (Member member : members) {
             facts.put("node " + member.id().address(), text(member.status()));
         }
-        Catalog catalog = catalog();
         for (Site site : catalog.sites()) {
             List<String> parts = new ArrayList<>(site.problems());
             parts.add(0, text(site.state()));
@@ -163,7 +161,7 @@ public record ClusterView(Address node, List<Member> members) {
             if (!catalog.remote(service).isEmpty()) {
                 facts.put(
                         "service " + service,
-                        route(catalog, service)
+                        catalog.route(service)
                                 .failover()
                                 .map(Failover::text)
                                 .orElse("no calls leave this site"));

@@ -57,7 +57,7 @@ public final class RecordCodec implements RecordHints {
 
     private static final HeldInstance ANY_HELD =
             new HeldInstance(InstanceCodec.ANY_INSTANCE, Holding.BESIDE, 0, false);
-    private static final SiteLink ANY_LINK =
+    public static final SiteLink ANY_LINK =
             new SiteLink(
                     "a", "b", 0, SiteLink.State.DISCONNECTED, Instant.EPOCH, Duration.ZERO, "");
 
@@ -148,7 +148,7 @@ public final class RecordCodec implements RecordHints {
                 codec.flag(held.isWithdrawn()));
     }
 
-    private static SiteLink readOrWrite(Codec codec, SiteLink link) {
+    public static SiteLink readOrWrite(Codec codec, SiteLink link) {
         return new SiteLink(
                 codec.name(link.home()),
                 codec.name(link.site()),

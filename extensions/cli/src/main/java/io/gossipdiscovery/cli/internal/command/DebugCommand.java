@@ -83,7 +83,7 @@ final class DebugCommand extends ClusterCommand {
         if (!catalog.sites().isEmpty()) {
             parts.put("sites", SitesCommand.list(view, catalog.sites()));
         }
-        cluster.ask(view.live(), (reader, node) -> new ClusterView(node, reader.members(node)))
+        cluster.ask(view.live(), (reader, node) -> cluster.view(node))
                 .forEach((node, it) -> parts.put("diff " + node, DiffCommand.compare(view, it)));
         parts.put("settings", SettingsCommand.compare(cluster, view));
         parts.put("reach", ReachCommand.check(cluster, view));

@@ -89,7 +89,7 @@ final class ExplainCommand extends ClusterCommand {
         Instance instance = held.instance();
         boolean isFailover = instance.remote().filter(Instance.Remote::isFailover).isPresent();
         String name = isFailover ? instance.service() : instance.qualifiedService();
-        String called = ServicesCommand.called(ClusterView.route(catalog, name), held);
+        String called = ServicesCommand.called(catalog.route(name), held);
         Table table = new Table("instance", "address", "status", "holder", "called");
         table.add(
                 ClientView.of(name, instance).id(),

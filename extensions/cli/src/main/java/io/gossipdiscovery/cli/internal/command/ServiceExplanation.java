@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
@@ -47,15 +48,13 @@ final class ServiceExplanation {
         this.service = service;
         this.view = view;
         this.recentlyEnded = recentlyEnded;
+        Query.Routes query = new Query.Routes(Optional.of(service));
         routes =
                 cluster.ask(
                         view.live(),
                         (reader, node) ->
                                 ClusterView.replying(
-                                        ClusterView.route(
-                                                new ClusterView(node, reader.members(node))
-                                                        .catalog(),
-                                                service)));
+                                        reader.query(node, query).catalog().route(service)));
         List<CatalogEntry> called =
                 routes.values().stream().flatMap(List::stream).distinct().toList();
         Set<Address> owners =

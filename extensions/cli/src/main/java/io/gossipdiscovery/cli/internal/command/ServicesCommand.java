@@ -9,7 +9,6 @@ import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.internal.catalog.ClientView;
-import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
@@ -63,8 +62,7 @@ final class ServicesCommand extends ClusterCommand {
         }
         String name = known.contains(service) ? known.tailSet(service).first() : service;
         Answer list = list(catalog, recentlyEnded, List.of(name), true);
-        Route local = Router.create().withoutFailover().route(catalog, service);
-        boolean isCalled = !ClusterView.replying(local).isEmpty();
+        boolean isCalled = ClusterView.isCalledHere(catalog.route(service));
         return new Answer(isCalled, list.data(), list.text());
     }
 
@@ -124,7 +122,7 @@ final class ServicesCommand extends ClusterCommand {
         Table table =
                 new Table("service", "instance", "address", "status", "version", "node", "called");
         for (String service : services) {
-            Route route = ClusterView.route(catalog, service);
+            Route route = catalog.route(service);
             List<CatalogEntry> entries = new ArrayList<>(catalog.all(service));
             entries.addAll(withRemote ? catalog.remote(service) : List.of());
             for (CatalogEntry it : entries) {

@@ -5,7 +5,8 @@ import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
-import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.internal.report.NodeRoutes;
+import io.gossipdiscovery.internal.report.Query;
 import io.gossipdiscovery.model.Address;
 
 import picocli.CommandLine.Command;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
@@ -87,19 +89,20 @@ final class WaitCommand extends ClusterCommand {
 
     private Answer count(ClusterClient cluster, boolean isLast)
             throws ClusterClient.NoAnswerException, InterruptedException {
-        ClusterView first = cluster.view();
+        ClusterView first = cluster.view(Optional.of(service));
         List<Address> callers = seenBy == SeenBy.ALL ? first.live() : List.of(first.node());
-        Map<Address, ClusterView> views =
+        Query.Routes query = new Query.Routes(Optional.of(service));
+        Map<Address, NodeRoutes> views =
                 seenBy == SeenBy.ALL
-                        ? cluster.ask(
-                                callers,
-                                (reader, node) -> new ClusterView(node, reader.members(node)))
-                        : Map.of(first.node(), first);
+                        ? cluster.ask(callers, (reader, node) -> reader.query(node, query))
+                        : Map.of(
+                                first.node(),
+                                NodeRoutes.of(first.members(), first.catalog(), query.service()));
         Map<String, Object> data = new TreeMap<>();
         List<String> text = new ArrayList<>();
         Map<Long, List<String>> byCount = new TreeMap<>();
         for (Address caller : callers) {
-            ClusterView view = views.get(caller);
+            NodeRoutes view = views.get(caller);
             long count = view == null ? 0 : count(view);
             data.put(caller.toString(), count);
             if (view == null) {
@@ -147,21 +150,17 @@ final class WaitCommand extends ClusterCommand {
         return new Answer(isYes, data, text);
     }
 
-    private boolean knowsService(ClusterView view) {
-        return !route(view).entries().isEmpty() || !route(view).leftOut().isEmpty();
-    }
-
-    private Route route(ClusterView view) {
-        return Router.create().withoutFailover().route(view.catalog(), service);
+    private boolean knowsService(NodeRoutes view) {
+        return !view.catalog().all(service).isEmpty();
     }
 
     /**
-     * Returns how many healthy instances of the service a node knows. Instances that get calls only
-     * as a last resort, such as draining ones, do not count.
+     * Returns how many healthy instances of the service a node calls. Instances that get calls only
+     * as a last resort or by failover do not count.
      */
-    private long count(ClusterView view) {
-        Route route = route(view);
-        return route.isFallback()
+    private long count(NodeRoutes view) {
+        Route route = view.catalog().route(service);
+        return route.isFallback() || route.failover().isPresent()
                 ? 0
                 : route.entries().stream()
                         .filter(it -> version.isEmpty() || version.equals(it.instance().version()))

@@ -71,7 +71,10 @@ class SitesCommandTest {
         assertResult(cluster.run("wait", "ledger--us", "--timeout", "0"), 1, "0 of 1");
 
         cluster.kill(link);
-        assertResult(cluster.run("sites"), 1, "have ended: " + link.self().address());
+        assertResult(
+                cluster.run("sites"),
+                1,
+                "Site us is disconnected. Reason: no link node of eu replies.");
     }
 
     @Test
@@ -131,7 +134,7 @@ class SitesCommandTest {
     }
 
     private SortedMap<String, String> facts() {
-        return new ClusterView(orders.self().address(), orders.members()).facts();
+        return new ClusterView(orders.self().address(), orders.members(), orders.catalog()).facts();
     }
 
     private void hold(String service, String id, int host, Instance.Remote remote) {

@@ -50,7 +50,7 @@ import java.util.TreeMap;
 
 /** What the command line prints contains no key, and no control character that a node has sent. */
 class TerminalTest {
-    private static final String HOSTILE = "version=1\u001b[2J\u009b2J\u202e\r\nforged line";
+    private static final String HOSTILE = "1\u001b[2J\u009b2J\u202e\r\nforged line";
     private static final String[] RAW = {"\u001b", "\u009b", "\u202e", "\nforged line"};
 
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -85,7 +85,7 @@ class TerminalTest {
                                 .getAsJsonObject("common")
                                 .get("version")
                                 .getAsString())
-                .isEqualTo(HOSTILE.substring("version=".length()));
+                .isEqualTo(HOSTILE);
     }
 
     @Test
@@ -173,6 +173,9 @@ class TerminalTest {
             MemberDetails.Step step = new MemberDetails.Step(Instant.EPOCH, false, HOSTILE);
             return it.encodeAnswer(
                     Optional.of(new MemberDetails(node, MemberStatus.ALIVE, List.of(step))));
+        }
+        if (query instanceof Query.Routes it && !sendsOnlyDetails) {
+            return it.encodeAnswer(it.anyAnswer());
         }
         if (query instanceof Query.Report it) {
             return it.encodeAnswer(
