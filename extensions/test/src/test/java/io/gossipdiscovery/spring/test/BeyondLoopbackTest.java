@@ -100,8 +100,8 @@ class BeyondLoopbackTest {
         // A node can register a link-local address only if that is its own.
         try (GossipDiscovery other =
                 network.start(plain.bind(METADATA_ADDRESS, 7946), () -> List.of(seed))) {
-            other.register(Instance.of("secrets", "1", METADATA_ADDRESS, 80));
             for (String service : List.of("cart", "stock")) {
+                other.register(Instance.of("secrets", "for-" + service, METADATA_ADDRESS, 80));
                 other.register(Instance.of(service, "1", "192.0.2.1", 80));
                 await().atMost(LIMIT).until(() -> !client.getInstances(service).isEmpty());
             }
