@@ -156,7 +156,9 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         problems = new ProblemMonitor(view);
         peerSearch = new PeerSearch(config, seeds, view, threads, keyWarnings);
         join = new JoinTracker(view::members, seeds::answers, !config.seeds().isEmpty());
-        supervisor = new Supervisor(newEngine(self, eventLoop, transport), this);
+        Engine first = newEngine(self, eventLoop, transport);
+        decoder = first.decoder();
+        supervisor = new Supervisor(first, this);
         messageHandlers = new MessageHandlers(threads, this::answer);
         services =
                 new LocalServices(
@@ -250,9 +252,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         eventLoop.rename("gossip-" + transport.port());
         eventLoop.firstFailure().thenAccept(WarningLogger::logFailure);
         Transport encrypted = new EncryptedTransport(transport, cipher, keyWarnings);
-        Engine engine = new Engine(config, self, eventLoop, encrypted, listeners, this);
-        decoder = engine.decoder();
-        return engine;
+        return new Engine(config, self, eventLoop, encrypted, listeners, this);
     }
 
     @Override
@@ -266,6 +266,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
             NodeId self = newId(transport);
             services.moveTo(self.address());
             Engine next = newEngine(self, eventLoop, transport);
+            decoder = next.decoder();
             next.startAfter(view.members(), hasLostEvents);
             return next;
         } catch (RuntimeException | Error e) {
