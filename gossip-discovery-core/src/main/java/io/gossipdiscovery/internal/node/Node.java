@@ -125,7 +125,6 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     private volatile Future<?> addressCheck = CompletableFuture.completedFuture(null);
 
     /** The decoder of the newest engine, which starts before the supervisor knows it. */
-    @SuppressWarnings("NullAway.Init") // set by newEngine
     private volatile MemberDecoder decoder;
 
     private Node(
