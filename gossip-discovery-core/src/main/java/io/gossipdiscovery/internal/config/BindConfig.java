@@ -67,4 +67,11 @@ public record BindConfig(
         return Address.of(address, 1).isLoopback()
                 && (advertisedAddress.isBlank() || Address.of(advertisedAddress, 1).isLoopback());
     }
+
+    /** Returns the settings as the file for a bug report shows them. */
+    @Override
+    public String toString() {
+        return "bind.address=%s, bind.port=%d-%d, advertise.address=%s, advertise.port=%d"
+                .formatted(address, firstPort, lastPort, advertisedAddress, advertisedPort);
+    }
 }
