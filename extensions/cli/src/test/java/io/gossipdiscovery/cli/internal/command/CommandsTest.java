@@ -220,7 +220,7 @@ class CommandsTest {
         Path file = folder.resolve("debug.txt");
         assertThat(cluster.run("debug", "--file", file.toString()).code()).isZero();
         assertThat(Files.readString(file))
-                .contains("== node " + text(2), "bind.address=127.", "security.has-key=true")
+                .contains("== node " + text(2), "address=127.0.0.1", "security.has-key=true")
                 .contains("All packets between 3 nodes arrive")
                 .doesNotContain(KEY);
     }
