@@ -7,6 +7,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsid
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,6 +36,27 @@ import java.util.stream.Stream;
 
 /** Keeps the rules of ARCHITECTURE.md, such as which package may use which. */
 class ArchitectureTest {
+    /** The top-level packages. Each may use only those further down in this list. */
+    private static final List<String> PACKAGES =
+            List.of(
+                    "",
+                    "internal.client",
+                    "internal.node",
+                    "internal.report",
+                    "internal.catalog",
+                    "internal.balancer",
+                    "internal.transport",
+                    "internal.swim",
+                    "internal.config",
+                    "diagnostics",
+                    "catalog",
+                    "routing",
+                    "messaging",
+                    "config",
+                    "model",
+                    "internal.common",
+                    "annotation");
+
     /** The parts of the protocol. A part may use only those further down in this list. */
     private static final List<String> LAYERS =
             Stream.of(
@@ -67,6 +89,50 @@ class ArchitectureTest {
 
     @Test
     void dependenciesRunDownwards() {
+        assertThat(CLASSES.stream().map(ArchitectureTest::topLevelOf).distinct())
+                .containsExactlyInAnyOrderElementsOf(PACKAGES);
+        assertThat(CLASSES.stream().flatMap(it -> it.getDirectDependenciesFromSelf().stream()))
+                .filteredOn(
+                        it -> it.getTargetClass().getPackageName().startsWith("io.gossipdiscovery"))
+                .filteredOn(
+                        it ->
+                                PACKAGES.indexOf(topLevelOf(it.getTargetClass()))
+                                        < PACKAGES.indexOf(topLevelOf(it.getOriginClass())))
+                .map(
+                        it ->
+                                it.getOriginClass().getSimpleName()
+                                        + " uses "
+                                        + it.getTargetClass().getSimpleName())
+                .as("only the object that the API's factory method returns")
+                .containsOnly("RunningNode uses GossipDiscovery");
+    }
+
+    private static String topLevelOf(JavaClass type) {
+        return type.getPackageName()
+                .replaceFirst("^io\\.gossipdiscovery\\.?((internal\\.)?\\w*).*", "$1");
+    }
+
+    @Test
+    void thereAreNoCyclesBetweenPackages() {
+        slices().matching("io.gossipdiscovery.internal.(**)")
+                .should()
+                .beFreeOfCycles()
+                .check(CLASSES);
+    }
+
+    @Test
+    void theBalancerKnowsNoCatalog() {
+        noClasses()
+                .that()
+                .resideInAPackage("..internal.balancer")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("..catalog..")
+                .check(CLASSES);
+    }
+
+    @Test
+    void thePartsOfTheProtocolHaveLayers() {
         for (int i = 1; i < LAYERS.size(); i++) {
             noClasses()
                     .that()
@@ -154,10 +220,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void routingHasNoClockNoThreadAndNoLibrary() {
+    void theCatalogAndTheBalancerHaveNoClockNoThreadAndNoLibrary() {
         noClasses()
                 .that()
-                .resideInAPackage("io.gossipdiscovery.routing..")
+                .resideInAnyPackage("..internal.catalog", "..internal.balancer")
                 .should()
                 .callMethodWhere(target(nameMatching("nanoTime|currentTimeMillis|now|random")))
                 .orShould()
