@@ -148,13 +148,16 @@ public final class CatalogKeeper {
                 : OptionalLong.of(checks.waitNanos());
     }
 
-    /** Records the result of a check. Call {@link #advance} afterwards. */
-    public void checked(PortChecks.InstanceCheck check, Result result, long nowNanos) {
+    /**
+     * Records the result of a check. Returns true if it is news, which {@link #advance} should
+     * apply at once.
+     */
+    public boolean checked(PortChecks.InstanceCheck check, Result result, long nowNanos) {
         boolean isFresh = checks.end(check, result == Result.ACCEPTED || result == Result.STALLED);
         // A timeout says nothing about the port if this process was paused meanwhile.
         boolean wasPaused = nowNanos - check.startNanos() > 2 * PortChecks.TIMEOUT.toNanos();
         Result evidence = result == Result.NO_REPLY && wasPaused ? Result.LOCAL_ERROR : result;
-        ports.checked(Target.of(check.instance()), evidence, isFresh, nowNanos);
+        return ports.checked(Target.of(check.instance()), evidence, isFresh, nowNanos);
     }
 
     private Set<String> endStopped(long nowNanos) {

@@ -138,25 +138,28 @@ final class CheckedPorts {
     }
 
     /**
-     * Records the result of a check.
+     * Records the result of a check, and returns whether it differs from the one before.
      *
      * @param isFresh whether the next check follows so soon that this result stays valid until then
      */
-    void checked(Target target, Result result, boolean isFresh, long nowNanos) {
+    boolean checked(Target target, Result result, boolean isFresh, long nowNanos) {
         Port port = ports.get(target);
         if (port == null) {
-            return;
+            return false;
         }
         port.isFresh = isFresh;
-        if (result != Result.LOCAL_ERROR) {
-            port.last = result;
-            port.silences = result == Result.NO_REPLY ? port.silences + 1 : 0;
-            port.hasRefused = result == Result.REFUSED;
-            port.isDiscredited |= port.hasRefused || port.silences > 0;
-            port.refusalFinalNanos =
-                    nowNanos + (port.hasRefused && mayBeFirewall(port) ? REFUSAL_NANOS : 0);
-            excuseIfManyFail();
+        boolean isRepeated = result == port.last;
+        if (result == Result.LOCAL_ERROR || isRepeated && result == Result.ACCEPTED) {
+            return false;
         }
+        port.last = result;
+        port.silences = result == Result.NO_REPLY ? port.silences + 1 : 0;
+        port.hasRefused = result == Result.REFUSED;
+        port.isDiscredited |= port.hasRefused || port.silences > 0;
+        port.refusalFinalNanos =
+                nowNanos + (port.hasRefused && mayBeFirewall(port) ? REFUSAL_NANOS : 0);
+        excuseIfManyFail();
+        return !isRepeated;
     }
 
     /**

@@ -52,6 +52,11 @@ public final class PortChecks {
     /** A result is stale if the next check follows later than this. */
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    /**
+     * Checks that become due close together start together, which limits the work for many ports.
+     */
+    private static final long MIN_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     /** How long a schedule is remembered after its next check would have been due. */
     private static final long MEMORY_NANOS = TimeUnit.HOURS.toNanos(1);
 
@@ -176,12 +181,13 @@ public final class PortChecks {
                                 !wanted.containsKey(it.getKey())
                                         && mayForget(it.getValue(), nowNanos));
         isIdle = wanted.isEmpty();
+        List<Check> started = startDue(wanted.values(), nowNanos);
         waitNanos =
                 wanted.values().stream()
-                        .mapToLong(it -> -it.lateNanos)
-                        .filter(it -> it > 0)
+                        .filter(it -> !it.schedule.isRunning)
+                        .mapToLong(it -> Math.max(MIN_WAIT_NANOS, -it.lateNanos))
                         .reduce(INTERVAL_NANOS, Math::min);
-        return startDue(wanted.values(), nowNanos);
+        return started;
     }
 
     /**

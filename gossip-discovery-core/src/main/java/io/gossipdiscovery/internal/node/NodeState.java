@@ -202,8 +202,9 @@ public final class NodeState implements MemberListener {
             result = network.probe(check, PortChecks.TIMEOUT);
         } finally {
             synchronized (this) {
-                keeper.checked(check, result, System.nanoTime());
-                tick();
+                if (keeper.checked(check, result, System.nanoTime())) {
+                    tick();
+                }
             }
         }
     }

@@ -177,8 +177,9 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
                         if (result == Result.ACCEPTED) {
                             acceptedChecks.merge(it.instance().host(), 1, Integer::sum);
                         }
-                        keeper.checked(it, result, nanoTime());
-                        advance();
+                        if (keeper.checked(it, result, nanoTime())) {
+                            advance();
+                        }
                     });
         } else if (check instanceof PortChecks.BalancerCheck it) {
             connect(

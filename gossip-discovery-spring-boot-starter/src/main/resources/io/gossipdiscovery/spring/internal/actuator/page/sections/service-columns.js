@@ -102,7 +102,7 @@ function localText(it, { self }, now) {
     return html`
         ${it.label !== it.service && html`<b>${it.label}</b><br />`}
         ${it.port > 0 && html`<a href=${url} target="_blank" rel="noreferrer">${it.endpoint}</a><br />`}
-        <small>${it.version && `${it.version}, `}${it.state === 'UP' ? holderText(it) || age : stateText(it, now)}</small>`;
+        <small>${it.version && `${it.version}, `}${it.state === 'UP' || it.state === 'UNCONFIRMED' ? holderText(it) || age : stateText(it, now)}</small>`;
 }
 
 /**
