@@ -8,7 +8,6 @@ import io.gossipdiscovery.internal.node.engine.Engine;
 import io.gossipdiscovery.internal.node.engine.Supervisor;
 import io.gossipdiscovery.internal.report.EncryptionStatus;
 import io.gossipdiscovery.internal.report.NodeRoutes;
-import io.gossipdiscovery.internal.report.QueryResponder;
 import io.gossipdiscovery.internal.report.SettingsComparison;
 import io.gossipdiscovery.internal.report.history.ClusterEventLogger;
 import io.gossipdiscovery.internal.report.history.DroppedInstanceLogger;

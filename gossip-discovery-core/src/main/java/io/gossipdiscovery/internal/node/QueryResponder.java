@@ -1,5 +1,10 @@
-package io.gossipdiscovery.internal.report;
+package io.gossipdiscovery.internal.node;
 
+import io.gossipdiscovery.internal.report.Explanation;
+import io.gossipdiscovery.internal.report.MemberDetails;
+import io.gossipdiscovery.internal.report.NodeReport;
+import io.gossipdiscovery.internal.report.NodeRoutes;
+import io.gossipdiscovery.internal.report.Query;
 import io.gossipdiscovery.internal.report.history.History;
 import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
 
