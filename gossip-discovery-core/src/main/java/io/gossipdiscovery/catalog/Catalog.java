@@ -73,17 +73,6 @@ public interface Catalog {
     List<CatalogEntry> remote(String service);
 
     /**
-     * Returns all known instances of a service that run in other {@linkplain Site sites}, whether
-     * or not the service fails over to them. They are ordered as in {@link #remote}. Later catalogs
-     * return the same list object until its content changes.
-     *
-     * @param service the service name, ignoring case. For a name with a site suffix, such as {@code
-     *     orders--west}, the list is empty
-     */
-    @UnstableApi
-    List<CatalogEntry> imports(String service);
-
-    /**
      * Returns the other sites (clusters) in the order in which calls fail over to them. The list is
      * empty if no node links this site to another one.
      */

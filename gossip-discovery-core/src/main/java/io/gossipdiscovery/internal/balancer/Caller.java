@@ -94,7 +94,6 @@ public final class Caller<T> {
 
     private final Function<T, Target> targetOf;
     private final DoubleSupplier random;
-    private final Duration ejectionTime;
     private final boolean handsOver;
     private final EjectionTracker ejections;
     private final RecoveryTrials trials;
@@ -161,7 +160,6 @@ public final class Caller<T> {
         }
         this.targetOf = targetOf;
         this.random = random;
-        this.ejectionTime = ejectionTime;
         this.handsOver = handsOver;
         this.ejections = new EjectionTracker(TimeUnit.NANOSECONDS.convert(ejectionTime));
         this.trials = new RecoveryTrials(random);
@@ -615,8 +613,8 @@ public final class Caller<T> {
     /**
      * Returns the instances whose connections should be checked. The node decides when, and reports
      * each result to {@link #checked}. Without checks, an instance stays ejected for the full
-     * {@link #ejectionTime}. The list is the same object until it changes. This method is not
-     * blocked by a concurrent {@link #pick}.
+     * ejection time. The list is the same object until it changes. This method is not blocked by a
+     * concurrent {@link #pick}.
      */
     public List<Check> wantedChecks() {
         return ejections.wantedChecks();
@@ -698,14 +696,6 @@ public final class Caller<T> {
      */
     public boolean isActive(long nowNanos) {
         return recentCalls.isActive(nowNanos);
-    }
-
-    /**
-     * Returns the maximum time for which an instance is excluded from load balancing after a
-     * connection failure. Zero means that instances are never excluded.
-     */
-    public Duration ejectionTime() {
-        return ejectionTime;
     }
 
     /**

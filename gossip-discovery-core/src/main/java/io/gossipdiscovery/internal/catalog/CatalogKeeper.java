@@ -54,13 +54,6 @@ public final class CatalogKeeper {
     private long advancedNanos;
     private CatalogSnapshot catalog = CatalogSnapshot.empty();
 
-    /** Returns the catalog of a node that knows these members, and nothing about their past. */
-    public static CatalogSnapshot catalogOf(List<Member> members) {
-        CatalogKeeper keeper = new CatalogKeeper();
-        keeper.update(members, 0);
-        return keeper.catalog;
-    }
-
     public CatalogSnapshot catalog() {
         return catalog;
     }
@@ -71,10 +64,10 @@ public final class CatalogKeeper {
     }
 
     /**
-     * Updates the catalog from the latest member list, which starts with this node. Call {@link
-     * #advance} afterwards.
+     * Updates the catalog from the latest member list, which starts with this node, and returns it.
+     * Call {@link #advance} afterwards.
      */
-    public void update(List<Member> latest, long nowNanos) {
+    public CatalogSnapshot update(List<Member> latest, long nowNanos) {
         Set<String> services = new TreeSet<>(endStopped(nowNanos));
         Map<Address, @Nullable Member> changes = changesFrom(members, latest);
         members = latest;
@@ -89,6 +82,7 @@ public final class CatalogKeeper {
                 unconfirmed.endReplaced(
                         changes.values().stream().filter(Objects::nonNull).toList()));
         publish(services);
+        return catalog;
     }
 
     /** Returns the members that differ by their addresses. A forgotten one is null. */

@@ -212,11 +212,6 @@ public final class CatalogSnapshot implements Catalog {
         return find(service).failover;
     }
 
-    @Override
-    public List<CatalogEntry> imports(String service) {
-        return find(service).imports;
-    }
-
     private Lists find(String service) {
         Lists exact = byService.get(service); // most callers use lower case
         return exact != null

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
@@ -63,7 +64,7 @@ public final class PortChecks {
     /** In a cluster with more nodes than this, the interval grows with their number. */
     private static final int CHECKS_PER_SECOND = 50;
 
-    private final List<Balancer> balancers = new ArrayList<>();
+    private final List<Balancer> balancers = new CopyOnWriteArrayList<>();
     private final Map<Key, Schedule> schedules = new HashMap<>();
     private int running;
     private boolean isIdle = true;
@@ -132,17 +133,9 @@ public final class PortChecks {
 
     private record Due(Check check, Schedule schedule, long lateNanos, boolean isUrgent) {}
 
-    public void add(Balancer balancer) {
-        balancers.add(balancer);
-    }
-
-    public void remove(Balancer balancer) {
-        balancers.remove(balancer);
-    }
-
-    /** Returns the checks that the load balancers have asked for, if they are due. */
-    public List<Check> start(long nowNanos) {
-        return start(Map.of(), 0, nowNanos);
+    /** Returns the load balancers of this node. Any thread may read and change the list. */
+    public List<Balancer> balancers() {
+        return balancers;
     }
 
     /**

@@ -46,7 +46,10 @@ public final class UnconfirmedInstances {
      */
     public static final Duration EXPIRY = Duration.ofMinutes(3);
 
-    /** The maximum size of the table. While it is full, further instances are gone at once. */
+    /**
+     * The maximum size of the table. While it is full, further instances are gone at once. Held
+     * instances may fill only half of it, because one member can leave many behind.
+     */
     static final int MAX_ROWS = 32_768;
 
     private final Announcements announcements;
@@ -121,7 +124,8 @@ public final class UnconfirmedInstances {
         size -= next.size();
         next.removeIf(it -> !isUnconfirmed(it.last, now));
         for (Announcement it : before) {
-            if (isUnconfirmed(it, now) && size + next.size() < MAX_ROWS) {
+            int limit = it.held == null ? MAX_ROWS : MAX_ROWS / 2;
+            if (isUnconfirmed(it, now) && size + next.size() < limit) {
                 next.add(new Row(it, Target.of(it.instance), connectedNanos));
                 hasNewRows = true;
             }
@@ -149,14 +153,14 @@ public final class UnconfirmedInstances {
         return (!hasHolder || wasDoubted) && !now.copies().containsKey(last.instance.key());
     }
 
-    /** Ends the instances whose address a live member uses, and returns their services. */
+    /** Ends the instances whose address a replying member uses, and returns their services. */
     Set<String> endReplaced(Collection<Member> changed) {
         if (isEmpty()) {
             return Set.of();
         }
         Set<Target> used = new HashSet<>();
         for (Member member : hasNewRows ? announcements.members() : changed) {
-            if (member.status().isLive()) {
+            if (member.status().isLive() && !member.isUnresponsive()) {
                 used.add(new Target(member.id().address().host(), member.id().address().port()));
                 confirmedBy(member)
                         .filter(it -> it.port() != 0)

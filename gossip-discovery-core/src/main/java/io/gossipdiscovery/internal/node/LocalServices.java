@@ -247,7 +247,7 @@ public final class LocalServices {
         public synchronized void hold(Instance instance, Holding holding) {
             checkActive();
             checkHosts(instance);
-            publishIf(claims.hold(instance, holding, view.currentCatalog(), view.self()));
+            publishIf(claims.hold(instance, holding, view.catalog(), view.self()));
         }
 
         @Override
@@ -272,13 +272,13 @@ public final class LocalServices {
 
         @Override
         public synchronized void withdraw(Instance.Key key) {
-            publishIf(claims.withdraw(key, view.currentCatalog(), view.self(), System.nanoTime()));
+            publishIf(claims.withdraw(key, view.catalog(), view.self(), System.nanoTime()));
             expireLater();
         }
 
         @Override
         public synchronized Optional<Instance> get(Instance.Key key) {
-            return claims.get(key, view.currentCatalog(), view.self());
+            return claims.get(key, view.catalog(), view.self());
         }
 
         @Override
@@ -304,7 +304,7 @@ public final class LocalServices {
         }
 
         private synchronized void dropOutdated() {
-            publishIf(claims.dropOutdated(view.currentCatalog(), view.self()));
+            publishIf(claims.dropOutdated(view.catalog(), view.self()));
         }
 
         private void expireLater() {

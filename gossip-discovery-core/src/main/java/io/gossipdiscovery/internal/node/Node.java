@@ -7,7 +7,6 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.engine.Engine;
 import io.gossipdiscovery.internal.node.engine.Supervisor;
 import io.gossipdiscovery.internal.report.EncryptionStatus;
-import io.gossipdiscovery.internal.report.NodeRoutes;
 import io.gossipdiscovery.internal.report.SettingsComparison;
 import io.gossipdiscovery.internal.report.history.ClusterEventLogger;
 import io.gossipdiscovery.internal.report.history.DroppedInstanceLogger;
@@ -90,7 +89,6 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     private final NodeExecutors threads;
     private final NodeState view;
     private final History history;
-    private final QueryResponder queries;
     private final WarningLogger warnings;
     private final ProblemMonitor problems;
     private final PeerSearch peerSearch;
@@ -145,11 +143,6 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         view = new NodeState(self, threads, network);
         history =
                 new History(self, CLOCK, eventLoop.counters()::bytes, new ClusterEventLogger(log));
-        queries =
-                new QueryResponder(
-                        history,
-                        () -> SelfDescription.report(this),
-                        service -> NodeRoutes.of(view.members(), view.catalog(), service));
         view.recordWith(history::catalogChanged);
         warnings = new WarningLogger(view, !seeds.answers().isEmpty());
         problems = new ProblemMonitor(view);
@@ -186,7 +179,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     }
 
     private void begin() {
-        messageHandlers.answer(SelfDescription.QUESTION, question -> SelfDescription.answer(this));
+        messageHandlers.answer(
+                QueryResponder.QUESTION, question -> QueryResponder.settingsAnswer(this));
         supervisor.start();
         await(started);
         peerSearch.start(supervisor.engine().eventLoop(), this::seedsFound);
@@ -308,8 +302,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
 
     public CompletableFuture<SettingsComparison> compareSettings(Duration timeout) {
         return messaging
-                .ask(SelfDescription.QUESTION, new byte[0], timeout)
-                .thenApply(SelfDescription::compare);
+                .ask(QueryResponder.QUESTION, new byte[0], timeout)
+                .thenApply(QueryResponder::compare);
     }
 
     private void answer(NodeId asker, Message.Answer answer) {
@@ -473,7 +467,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
 
     @Override
     public Optional<byte[]> queryReceived(Swim swim, byte[] query) {
-        return queries.answer(query, swim::traffic);
+        return QueryResponder.answer(this, query, swim::traffic);
     }
 
     @Override

@@ -18,7 +18,6 @@ import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
 
@@ -54,13 +53,9 @@ public final class NodeDiagnostics implements Diagnostics {
      * and {@link #problems} reports when most of its calls fail.
      */
     public Subscription add(PortChecks.Balancer balancer) {
-        Subscription problems =
-                node.problems().tracker().addCaller(balancer.service(), balancer.caller());
-        Subscription checks = node.view().add(balancer);
-        return () -> {
-            problems.close();
-            checks.close();
-        };
+        node.view().balancers().add(balancer);
+        startChecksSoon();
+        return () -> node.view().balancers().remove(balancer);
     }
 
     /** Tells the node that a load balancer has asked for a port check. Does not block. */
@@ -131,14 +126,13 @@ public final class NodeDiagnostics implements Diagnostics {
 
     /** Returns the running instances of this site that have a port, and then the crashed ones. */
     public List<MonitoredInstance> monitoredInstances(Instant now) {
-        // A member that crashes or returns moves between the member list and the list of stopped
-        // instances. Read the latter both before and after the members, so that a concurrent move
+        // A member that crashes or returns moves between the catalog and the list of stopped
+        // instances. Read the latter both before and after the catalog, so that a concurrent move
         // cannot hide an instance from both lists.
         List<EndedInstance> ended = new ArrayList<>(endedInstances());
-        List<Member> members = node.view().members();
         Catalog catalog = node.view().catalog();
         ended.addAll(endedInstances());
-        return MonitoredInstance.list(members, catalog, ended, now);
+        return MonitoredInstance.list(catalog, ended, now);
     }
 
     /** Adds something that the application has observed to this node's {@link #history}. */

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.PortChecks;
@@ -88,7 +87,7 @@ public final class NodeState implements MemberListener {
         return members.stream().filter(m -> m.id().address().equals(address)).findFirst();
     }
 
-    public Catalog catalog() {
+    public CatalogSnapshot catalog() {
         return catalog;
     }
 
@@ -156,14 +155,8 @@ public final class NodeState implements MemberListener {
         advance();
     }
 
-    /** Checks the ports that a load balancer asks for, until the subscription is closed. */
-    synchronized Subscription add(PortChecks.Balancer balancer) {
-        keeper.checks().add(balancer);
-        return () -> {
-            synchronized (this) {
-                keeper.checks().remove(balancer);
-            }
-        };
+    List<PortChecks.Balancer> balancers() {
+        return keeper.checks().balancers();
     }
 
     void startChecksSoon() {
@@ -173,7 +166,9 @@ public final class NodeState implements MemberListener {
     /** Starts the port checks that are due, and schedules the next run if anything is pending. */
     private void advance() {
         keeper.advance(System.nanoTime()).forEach(it -> checks.execute(() -> check(it)));
-        copyCatalog();
+        CatalogSnapshot before = catalog;
+        catalog = keeper.catalog();
+        recorder.accept(before, catalog);
         nextAdvance.cancel(false);
         keeper.waitNanos()
                 .ifPresent(
@@ -185,7 +180,9 @@ public final class NodeState implements MemberListener {
     private synchronized void tick() {
         CatalogSnapshot before = catalog;
         advance();
-        changedUnless(before);
+        if (catalog != before) {
+            changed();
+        }
     }
 
     private void check(PortChecks.Check check) {
@@ -218,22 +215,6 @@ public final class NodeState implements MemberListener {
                 keeper.checks().end(check, wasAccepted);
                 tick();
             }
-        }
-    }
-
-    private void copyCatalog() {
-        CatalogSnapshot before = catalog;
-        catalog = keeper.catalog();
-        recorder.accept(before, catalog);
-    }
-
-    CatalogSnapshot currentCatalog() {
-        return catalog;
-    }
-
-    private void changedUnless(CatalogSnapshot same) {
-        if (catalog != same) {
-            changed();
         }
     }
 

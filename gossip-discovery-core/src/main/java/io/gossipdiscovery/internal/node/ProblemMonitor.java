@@ -21,12 +21,13 @@ final class ProblemMonitor {
 
     private static final long INTERVAL_SECONDS = 1;
 
-    private final ProblemTracker tracker = new ProblemTracker();
+    private final ProblemTracker tracker;
     private final NodeState view;
     private volatile List<Problem> problems = List.of();
 
     ProblemMonitor(NodeState view) {
         this.view = view;
+        tracker = new ProblemTracker(view.balancers());
     }
 
     /** Schedules the periodic update of the problem list, which runs until the event loop stops. */
@@ -37,10 +38,6 @@ final class ProblemMonitor {
                     update();
                 },
                 INTERVAL_SECONDS);
-    }
-
-    ProblemTracker tracker() {
-        return tracker;
     }
 
     List<Problem> problems() {

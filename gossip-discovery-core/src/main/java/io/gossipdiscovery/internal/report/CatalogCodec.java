@@ -112,7 +112,6 @@ final class CatalogCodec {
         return new Listing(
                 references(codec, listing.all()),
                 references(codec, listing.remote()),
-                references(codec, listing.imports()),
                 new Route(
                         codec.groups(
                                 route.candidates(),

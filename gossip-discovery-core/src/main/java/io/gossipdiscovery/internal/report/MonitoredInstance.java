@@ -5,7 +5,6 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 
@@ -36,12 +35,12 @@ public record MonitoredInstance(
     static final Duration AFTER_CRASH = Duration.ofMinutes(15);
 
     /**
-     * Returns the instances to monitor: the running ones from {@code members} and {@code catalog},
-     * followed by the crashed ones from {@code ended}, which must be sorted oldest first.
+     * Returns the instances to monitor: the running ones from {@code catalog}, followed by the
+     * crashed ones from {@code ended}, which must be sorted oldest first.
      */
     public static List<MonitoredInstance> list(
-            List<Member> members, Catalog catalog, List<EndedInstance> ended, Instant now) {
-        List<MonitoredInstance> all = running(members, catalog);
+            Catalog catalog, List<EndedInstance> ended, Instant now) {
+        List<MonitoredInstance> all = running(catalog);
         Map<String, EndedInstance> lastAtAddress = new LinkedHashMap<>();
         Map<String, Instant> lastOfService = new HashMap<>();
         for (EndedInstance it : ended) {
@@ -64,26 +63,15 @@ public record MonitoredInstance(
         return all;
     }
 
-    private static List<MonitoredInstance> running(List<Member> members, Catalog catalog) {
+    private static List<MonitoredInstance> running(Catalog catalog) {
         List<MonitoredInstance> all = new ArrayList<>();
-        for (Member member : members) {
-            if (member.status().isLive()) {
-                MemberStatus status =
-                        member.isUnresponsive() ? MemberStatus.SUSPECT : MemberStatus.ALIVE;
-                member.instances()
-                        .forEach(
-                                it ->
-                                        all.add(
-                                                new MonitoredInstance(
-                                                        member.id(), it, status, false)));
-            }
-        }
         for (String service : catalog.services()) {
             for (CatalogEntry it : catalog.all(service)) {
-                if (it.isHeld() && it.site().isEmpty()) {
+                // The instances of a dead member are listed as crashed.
+                if (it.site().isEmpty() && (it.isAnnounced() || it.isHeld())) {
                     MemberStatus status =
                             it.state().mayHaveStopped() ? MemberStatus.SUSPECT : MemberStatus.ALIVE;
-                    all.add(new MonitoredInstance(it.node(), it.instance(), status, true));
+                    all.add(new MonitoredInstance(it.node(), it.instance(), status, it.isHeld()));
                 }
             }
         }

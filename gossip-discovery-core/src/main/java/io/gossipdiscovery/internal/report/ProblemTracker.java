@@ -7,13 +7,13 @@ import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.catalog.PortChecks.Balancer;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.SiteLink;
-import io.gossipdiscovery.model.Subscription;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -48,11 +47,9 @@ public final class ProblemTracker {
                     .thenComparing(Problem::kind)
                     .thenComparing(Problem::subject);
 
-    private final List<Called> callers = new CopyOnWriteArrayList<>();
+    private final List<Balancer> balancers;
     private final Map<Key, Tracked> tracked = new HashMap<>();
     private long updatedNanos;
-
-    private record Called(String service, Caller<?> caller) {}
 
     private record Key(ProblemKind kind, String subject) {}
 
@@ -73,8 +70,14 @@ public final class ProblemTracker {
         }
     }
 
-    /** Creates a tracker that knows no problem and no caller yet. */
-    public ProblemTracker() {}
+    /**
+     * Creates a tracker that knows no problem yet.
+     *
+     * @param balancers a live view of the node's load balancers, each of which is judged separately
+     */
+    public ProblemTracker(List<Balancer> balancers) {
+        this.balancers = balancers;
+    }
 
     /**
      * Returns the cluster's current problems, the most severe first. Unlike {@link #update}, this
@@ -82,17 +85,8 @@ public final class ProblemTracker {
      * once, such as the command line.
      */
     public static List<Problem> snapshot(Catalog catalog, List<Member> members) {
-        return new ProblemTracker().find(catalog, members, 0).stream().sorted(WORST_FIRST).toList();
-    }
-
-    /**
-     * Watches the calls to a service until the subscription is closed. A service may have several
-     * callers, which are judged separately.
-     */
-    public Subscription addCaller(String service, Caller<?> caller) {
-        Called called = new Called(service, caller);
-        callers.add(called);
-        return () -> callers.remove(called);
+        return new ProblemTracker(List.of())
+                .find(catalog, members, 0).stream().sorted(WORST_FIRST).toList();
     }
 
     /**
@@ -133,12 +127,12 @@ public final class ProblemTracker {
     private List<Problem> find(Catalog catalog, List<Member> members, long nowNanos) {
         List<Problem> found = new ArrayList<>();
         Set<String> active = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        for (Called it : callers) {
-            if (it.caller.isFailing(nowNanos)) {
-                found.add(failingCalls(catalog, it.service));
+        for (Balancer it : balancers) {
+            if (it.caller().isFailing(nowNanos)) {
+                found.add(failingCalls(catalog, it.service()));
             }
-            if (it.caller.isActive(nowNanos)) {
-                active.add(it.service);
+            if (it.caller().isActive(nowNanos)) {
+                active.add(it.service());
             }
         }
         for (String service : catalog.services()) {

@@ -39,33 +39,24 @@ public record ReportedCatalog(
             new Listing(
                     List.of(),
                     List.of(),
-                    List.of(),
                     new Route(List.of(), List.of(), Map.of(), Map.of(), Optional.empty(), false));
 
     /** The results of the catalog's methods for one name. */
-    record Listing(
-            List<CatalogEntry> all,
-            List<CatalogEntry> remote,
-            List<CatalogEntry> imports,
-            Route route) {
+    record Listing(List<CatalogEntry> all, List<CatalogEntry> remote, Route route) {
 
         static Listing of(Catalog catalog, String name) {
-            return new Listing(
-                    catalog.all(name),
-                    catalog.remote(name),
-                    catalog.imports(name),
-                    catalog.route(name));
+            return new Listing(catalog.all(name), catalog.remote(name), catalog.route(name));
         }
 
         Stream<CatalogEntry> entries() {
-            return Stream.of(all, remote, imports).flatMap(List::stream);
+            return Stream.of(all, remote).flatMap(List::stream);
         }
 
         /** Removes entries from the lists, but not from the route. */
         private Listing without(Predicate<CatalogEntry> isRemoved) {
             UnaryOperator<List<CatalogEntry>> rest =
                     it -> it.stream().filter(isRemoved.negate()).toList();
-            return new Listing(rest.apply(all), rest.apply(remote), rest.apply(imports), route);
+            return new Listing(rest.apply(all), rest.apply(remote), route);
         }
     }
 
@@ -108,10 +99,7 @@ public record ReportedCatalog(
                         it.equals(listings.get(name))
                                 ? it
                                 : new Listing(
-                                        it.all,
-                                        it.remote,
-                                        it.imports,
-                                        filtered.route(name, any -> true)));
+                                        it.all, it.remote, filtered.route(name, any -> true)));
     }
 
     private ReportedCatalog map(BiFunction<String, Listing, Listing> change) {
@@ -132,11 +120,6 @@ public record ReportedCatalog(
     @Override
     public List<CatalogEntry> remote(String service) {
         return find(service).remote;
-    }
-
-    @Override
-    public List<CatalogEntry> imports(String service) {
-        return find(service).imports;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.balancer;
 
+import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
@@ -18,7 +19,7 @@ final class CallerFixture {
     /** Each call takes this long, so there are 100 in a second. */
     static final Duration CALL_TIME = Duration.ofMillis(10);
 
-    private final PortChecks checks = new PortChecks();
+    private final CatalogKeeper node = new CatalogKeeper();
     final Caller<String> caller;
 
     /** Starts near the maximum, because {@code System.nanoTime()} may overflow. */
@@ -35,7 +36,7 @@ final class CallerFixture {
         caller =
                 new Caller<>(
                         CallerFixture::target, new Random(1)::nextDouble, ejectionTime, handsOver);
-        checks.add(new PortChecks.Balancer("stock", caller));
+        node.checks().balancers().add(new PortChecks.Balancer("stock", caller));
     }
 
     static Target target(String host) {
@@ -116,7 +117,7 @@ final class CallerFixture {
      */
     synchronized List<String> check(String... refusing) {
         List<String> checked = new ArrayList<>();
-        for (PortChecks.Check due : checks.start(now)) {
+        for (PortChecks.Check due : node.advance(now)) {
             Caller.Check check = ((PortChecks.BalancerCheck) due).request();
             String host = check.target().host();
             boolean refuses = List.of(refusing).contains(host);
@@ -125,7 +126,7 @@ final class CallerFixture {
                     refuses ? Optional.of(ConnectionFailure.REFUSED) : Optional.empty(),
                     now,
                     now);
-            checks.end(due, !refuses);
+            node.checks().end(due, !refuses);
             checked.add(host);
         }
         return checked;

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.catalog.Sites;
@@ -41,10 +42,10 @@ class FailoverTest {
     private final Caller<Instance> caller = Caller.create(Target::of, new Random(1)::nextDouble);
     private long now;
 
-    private final PortChecks checks = new PortChecks();
+    private final CatalogKeeper node = new CatalogKeeper();
 
     FailoverTest() {
-        checks.add(new PortChecks.Balancer("orders", caller));
+        node.checks().balancers().add(new PortChecks.Balancer("orders", caller));
     }
 
     @Test
@@ -240,13 +241,13 @@ class FailoverTest {
     }
 
     private void check(Predicate<String> refuses) {
-        for (PortChecks.Check due : checks.start(now)) {
+        for (PortChecks.Check due : node.advance(now)) {
             Caller.Check check = ((PortChecks.BalancerCheck) due).request();
             Optional<ConnectionFailure> failure =
                     Optional.of(ConnectionFailure.REFUSED)
                             .filter(it -> refuses.test(check.target().host()));
             caller.checked(check, failure, now, now);
-            checks.end(due, failure.isEmpty());
+            node.checks().end(due, failure.isEmpty());
         }
     }
 

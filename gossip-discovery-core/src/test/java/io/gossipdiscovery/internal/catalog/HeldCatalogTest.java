@@ -74,7 +74,7 @@ class HeldCatalogTest {
                 earlier.add(randomHolder(TestNode.nodeId(node, 1), random));
                 last.add(randomHolder(TestNode.nodeId(node, 1), random));
             }
-            List<CatalogEntry> expected = CatalogKeeper.catalogOf(last).all("db");
+            List<CatalogEntry> expected = new CatalogKeeper().update(last, 0).all("db");
             Collections.shuffle(earlier, random);
             Collections.shuffle(last, random);
             earlier.forEach(this::set);

@@ -51,7 +51,7 @@ class SiteCatalogTest {
         assertThat(eu.catalog().services()).containsExactly("ledger--us", "orders");
         assertThat(eu.catalog().all("ORDERS--US")).hasSize(1);
         assertThat(eu.catalog().remote("ledger")).isEmpty();
-        assertThat(eu.catalog().imports("ledger"))
+        assertThat(eu.catalog().all("ledger--us"))
                 .map(CatalogEntry::instance)
                 .containsExactly(ledger);
     }

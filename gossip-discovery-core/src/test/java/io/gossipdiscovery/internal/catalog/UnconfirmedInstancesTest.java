@@ -44,7 +44,7 @@ class UnconfirmedInstancesTest {
 
     UnconfirmedInstancesTest() {
         members.put(1, member(1, MemberStatus.ALIVE, List.of()));
-        keeper.checks().add(new PortChecks.Balancer("Orders", caller));
+        keeper.checks().balancers().add(new PortChecks.Balancer("Orders", caller));
     }
 
     @Test
@@ -337,6 +337,16 @@ class UnconfirmedInstancesTest {
                 List.of(instance(2).withService("mail"), instance(3).withService("mail")));
 
         assertThat(keeper.catalog().services()).containsExactly("mail");
+    }
+
+    @Test
+    void twoApplicationsAtOnePortBothStayIfTheyLoseTheirGossip() {
+        set(2, MemberStatus.ALIVE);
+        members.put(3, member(3, MemberStatus.SUSPECT, List.of(instance(2).withService("mail"))));
+
+        set(2, MemberStatus.DEAD);
+
+        assertThat(called()).containsExactly("2");
     }
 
     @Test

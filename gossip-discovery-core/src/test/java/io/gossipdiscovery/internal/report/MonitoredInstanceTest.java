@@ -91,7 +91,7 @@ class MonitoredInstanceTest {
         List<Map<String, Object>> groups =
                 PrometheusTargets.of(
                         MonitoredInstance.list(
-                                members, CatalogKeeper.catalogOf(members), ended, NOW));
+                                members, new CatalogKeeper().update(members, 0), ended, NOW));
 
         assertThat(groups)
                 .map(it -> it.get("targets"))
@@ -125,7 +125,7 @@ class MonitoredInstanceTest {
     }
 
     private List<String> listed() {
-        return MonitoredInstance.list(members, CatalogKeeper.catalogOf(members), ended, NOW)
+        return MonitoredInstance.list(members, new CatalogKeeper().update(members, 0), ended, NOW)
                 .stream()
                 .map(it -> it.instance().id() + " " + it.status())
                 .toList();

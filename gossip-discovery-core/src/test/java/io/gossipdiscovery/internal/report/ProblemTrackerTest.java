@@ -17,6 +17,7 @@ import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.catalog.PortChecks.Balancer;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.catalog.Sites;
 import io.gossipdiscovery.internal.swim.TestNode;
@@ -57,9 +58,10 @@ class ProblemTrackerTest {
     private static final long SECOND = 1_000_000_000L;
     private static final int LINK_NODE = 100;
 
-    private final ProblemTracker tracker = new ProblemTracker();
+    private final List<Balancer> balancers = new ArrayList<>();
+    private final ProblemTracker tracker = new ProblemTracker(balancers);
     private final Caller<Instance> caller = Caller.create(Target::of, new Random(1)::nextDouble);
-    private final Subscription watch = tracker.addCaller("orders", caller);
+    private final Subscription watch = watch("orders", caller);
     private final Router router = Router.create();
     private final Map<Integer, Member> members = new TreeMap<>();
     private final CatalogKeeper keeper = new CatalogKeeper();
@@ -124,7 +126,7 @@ class ProblemTrackerTest {
                         List.of(
                                 owner(suspect, MemberStatus.SUSPECT, false),
                                 owner(other, MemberStatus.ALIVE, isFlapping));
-                catalog = CatalogKeeper.catalogOf(both);
+                catalog = new CatalogKeeper().update(both, 0);
                 boolean onlySuspect =
                         router.route(catalog, "orders").instances().equals(List.of(suspect));
 
@@ -480,5 +482,11 @@ class ProblemTrackerTest {
         members.put(node, member);
         keeper.update(List.copyOf(members.values()), 0);
         catalog = keeper.catalog();
+    }
+
+    private Subscription watch(String service, Caller<?> watched) {
+        Balancer balancer = new Balancer(service, watched);
+        balancers.add(balancer);
+        return () -> balancers.remove(balancer);
     }
 }

@@ -136,7 +136,7 @@ class QueryTest {
                         MemberStatus.ALIVE,
                         1,
                         Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(up, down))));
-        Catalog catalog = CatalogKeeper.catalogOf(List.of(member));
+        Catalog catalog = new CatalogKeeper().update(List.of(member), 0);
         Query.Routes query = new Query.Routes(Optional.empty());
         UnaryOperator<String> hex =
                 more ->
@@ -195,7 +195,8 @@ class QueryTest {
                         Optional.of(
                                 new NodeMetadata(1, new TreeMap<>(), List.of(local, draining))));
         ReportedCatalog reported =
-                ReportedCatalog.of(CatalogKeeper.catalogOf(List.of(member)), Optional.empty());
+                ReportedCatalog.of(
+                        new CatalogKeeper().update(List.of(member), 0), Optional.empty());
 
         Catalog usable = reported.without(it -> it.instance().equals(local));
 

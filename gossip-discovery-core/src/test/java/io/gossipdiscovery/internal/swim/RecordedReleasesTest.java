@@ -103,7 +103,7 @@ class RecordedReleasesTest {
         List<Message> messages = replay(recording, node);
 
         List<Member> members = alone.members(RECEIVER);
-        Catalog catalog = CatalogKeeper.catalogOf(members);
+        Catalog catalog = new CatalogKeeper().update(members, 0);
         assertThat(catalog.all("orders")).map(CatalogEntry::instance).containsExactly(OWN);
         assertThat(catalog.all("billing")).map(CatalogEntry::instance).containsExactly(HELD);
         assertThat(catalog.all("billing").get(0).hold())

@@ -8,6 +8,7 @@ import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Offer;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
@@ -103,7 +104,7 @@ interface Client {
         private final int zone;
         private final Timeline timeline;
         private final Caller<Endpoint> caller;
-        private final PortChecks schedule = new PortChecks();
+        private final CatalogKeeper node = new CatalogKeeper();
 
         Production(Registry registry, Rule rule, int zone, Dice dice, Timeline timeline) {
             this.registry = registry;
@@ -111,7 +112,7 @@ interface Client {
             this.zone = zone;
             this.timeline = timeline;
             caller = Caller.create(Endpoint::target, dice::fraction);
-            schedule.add(new PortChecks.Balancer("orders", caller));
+            node.checks().balancers().add(new PortChecks.Balancer("orders", caller));
         }
 
         @Override
@@ -162,7 +163,7 @@ interface Client {
         @Override
         public List<Check> startChecks() {
             List<Check> checks = new ArrayList<>();
-            for (PortChecks.Check due : schedule.start(timeline.nanos())) {
+            for (PortChecks.Check due : node.advance(timeline.nanos())) {
                 Caller.Check request = ((PortChecks.BalancerCheck) due).request();
                 checks.add(
                         new Check(
@@ -170,7 +171,7 @@ interface Client {
                                 result -> {
                                     caller.checked(
                                             request, result, due.startNanos(), timeline.nanos());
-                                    schedule.end(due, result.isEmpty());
+                                    node.checks().end(due, result.isEmpty());
                                 }));
             }
             return checks;

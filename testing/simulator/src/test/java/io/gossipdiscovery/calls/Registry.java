@@ -83,7 +83,7 @@ final class Registry {
             }
         }
         members.add(member(999, new NodeMetadata(1, new TreeMap<>(), List.of(), imports, links())));
-        return Router.create().route(CatalogKeeper.catalogOf(members), SERVICE);
+        return Router.create().route(new CatalogKeeper().update(members, 0), SERVICE);
     }
 
     private Instance imported(Endpoint endpoint) {

@@ -155,8 +155,8 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
         }
     }
 
-    void add(PortChecks.Balancer balancer) {
-        keeper.checks().add(balancer);
+    List<PortChecks.Balancer> balancers() {
+        return keeper.checks().balancers();
     }
 
     /** Starts the port checks that are due. */

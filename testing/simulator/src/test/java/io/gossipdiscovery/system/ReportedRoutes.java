@@ -61,7 +61,6 @@ final class ReportedRoutes {
                 catalog.home(),
                 catalog.all(name),
                 catalog.remote(name),
-                catalog.imports(name),
                 route.entries(),
                 route.candidates(),
                 route.leftOut(),

@@ -25,18 +25,18 @@ final class SimCaller {
     final NodeProcess process;
 
     private final World world;
-    private final ProblemTracker tracker = new ProblemTracker();
+    private final ProblemTracker tracker;
     private final Map<String, Caller<CatalogEntry>> callers = new LinkedHashMap<>();
 
     SimCaller(NodeProcess process, List<String> services) {
         this.process = process;
         world = process.world;
+        tracker = new ProblemTracker(process.balancers());
         for (String service : services) {
             Caller<CatalogEntry> caller =
                     Caller.create(it -> Target.of(it.instance()), world.random.split()::nextDouble);
             callers.put(service, caller);
-            tracker.addCaller(service, caller);
-            process.add(new PortChecks.Balancer(service, caller));
+            process.balancers().add(new PortChecks.Balancer(service, caller));
         }
     }
 

@@ -43,9 +43,11 @@ public record ClusterView(Address node, List<Member> members, Catalog catalog) {
                 .toList();
     }
 
-    /** Returns the instances of a route that are alive, omitting suspect and dead instances. */
+    /** Returns the instances of a route except for last resorts that may have stopped. */
     public static List<CatalogEntry> replying(Route route) {
-        return route.entries().stream().filter(it -> !it.state().mayHaveStopped()).toList();
+        return route.entries().stream()
+                .filter(it -> !route.isFallback() || !it.state().mayHaveStopped())
+                .toList();
     }
 
     /** Returns whether a route leads to an instance that replies, without failing over. */

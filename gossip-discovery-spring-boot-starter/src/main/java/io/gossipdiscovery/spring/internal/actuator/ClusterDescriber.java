@@ -232,34 +232,25 @@ final class ClusterDescriber {
     Map<String, List<InstanceDescriptor>> services() {
         Map<String, List<InstanceDescriptor>> services =
                 new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        members.stream()
-                .filter(member -> member.status() != MemberStatus.LEFT)
-                .sorted(Comparator.comparing(Member::id))
-                .forEach(
-                        member -> {
-                            Status status =
-                                    running.diagnostics().explain(member.id().address()).status();
-                            for (Instance instance : member.instances()) {
-                                describe(member, instance, status)
-                                        .ifPresent(
-                                                it ->
-                                                        services.computeIfAbsent(
-                                                                        instance.service(),
-                                                                        name -> new ArrayList<>())
-                                                                .add(it));
-                            }
-                        });
+        Function<String, List<InstanceDescriptor>> listOf =
+                service -> services.computeIfAbsent(service, name -> new ArrayList<>());
+        for (Member member : members.stream().sorted(Comparator.comparing(Member::id)).toList()) {
+            if (member.status() != MemberStatus.LEFT) {
+                Status status = running.diagnostics().explain(member.id().address()).status();
+                for (Instance it : member.instances()) {
+                    describe(member, it, status).ifPresent(listOf.apply(it.service())::add);
+                }
+            }
+        }
         Set<NodeId> ids = members.stream().map(Member::id).collect(Collectors.toSet());
         for (CatalogEntry it : localEntries) {
             if (it.isHeld() || !ids.contains(it.node())) {
-                services.computeIfAbsent(it.instance().service(), name -> new ArrayList<>())
-                        .add(describe(it.instance().service(), it));
+                listOf.apply(it.instance().service()).add(describe(it.instance().service(), it));
             }
         }
         ended.forEach(
                 (service, all) -> {
-                    List<InstanceDescriptor> instances =
-                            services.computeIfAbsent(service, name -> new ArrayList<>());
+                    List<InstanceDescriptor> instances = listOf.apply(service);
                     all.stream()
                             .filter(it -> it.cause() == Cause.DIED || it.cause() == Cause.REPLACED)
                             .filter(it -> !ids.contains(it.node()))

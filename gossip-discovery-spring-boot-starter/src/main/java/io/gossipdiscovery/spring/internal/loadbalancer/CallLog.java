@@ -70,11 +70,16 @@ public final class CallLog {
         boolean skipsHandshake =
                 request.seen() == ConnectionFailure.TLS
                         && instances.isPlaintextAmongTls(request.target());
-        Optional<ConnectionFailure> failure =
-                connection.check(
-                        request.target(),
-                        skipsHandshake ? ConnectionFailure.BROKEN : request.seen());
-        caller.checked(request, failure, startNanos, System.nanoTime());
+        Optional<ConnectionFailure> failure = Optional.of(request.seen());
+        try {
+            failure =
+                    connection.check(
+                            request.target(),
+                            skipsHandshake ? ConnectionFailure.BROKEN : request.seen());
+        } finally {
+            // Without a result, the check would stay urgent and be repeated without a pause.
+            caller.checked(request, failure, startNanos, System.nanoTime());
+        }
         update();
         return failure.isEmpty();
     }
@@ -95,10 +100,10 @@ public final class CallLog {
             wantedChecks = wanted;
             running.diagnostics().startChecksSoon();
         }
-        caller.takeEvents().forEach(this::add);
+        caller.takeEvents().forEach(it -> add(it, running));
     }
 
-    private void add(CallerEvent event) {
+    private void add(CallerEvent event, @Nullable RunningNode running) {
         Optional<CatalogEntry> entry = find(event.target());
         String name =
                 entry.map(it -> it.instance().qualifiedService() + "/" + it.instance().id())
@@ -119,23 +124,15 @@ public final class CallLog {
                                 name,
                                 event.target(),
                                 text(failure));
-                entry.ifPresent(
-                        it ->
-                                node.runningNode()
-                                        .ifPresent(running -> ejected(running, it, failure)));
+                if (running != null) {
+                    entry.ifPresent(it -> ejected(running, it, failure));
+                }
             }
             case OUTLIER_FOUND -> {
                 line.log("{} at {} is an outlier: {}", name, event.target(), event.text());
-                entry.ifPresent(
-                        it ->
-                                node.runningNode()
-                                        .ifPresent(
-                                                running ->
-                                                        addToHistory(
-                                                                running,
-                                                                it,
-                                                                Kind.OUTLIER,
-                                                                event.text())));
+                if (running != null) {
+                    entry.ifPresent(it -> addToHistory(running, it, Kind.OUTLIER, event.text()));
+                }
             }
             case OUTLIER_CLEARED ->
                     line.log(

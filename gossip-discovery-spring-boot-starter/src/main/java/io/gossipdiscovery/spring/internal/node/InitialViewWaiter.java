@@ -152,7 +152,10 @@ public final class InitialViewWaiter {
                                                 catalog.all(it).stream(),
                                                 catalog.remote(it).stream()))
                         .anyMatch(
-                                it -> it.isUp() && (it.isHeld() || !it.node().equals(node.self())));
+                                it ->
+                                        it.isUp()
+                                                && it.isAnnounced()
+                                                && (it.isHeld() || !it.node().equals(node.self())));
     }
 
     private static boolean canBlock() {

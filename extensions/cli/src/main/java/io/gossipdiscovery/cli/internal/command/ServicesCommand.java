@@ -137,13 +137,16 @@ final class ServicesCommand extends ClusterCommand {
             if (ClusterView.isDown(catalog, service)) {
                 for (EndedInstance it :
                         recentlyEnded.ofService(service).stream().limit(MAX_ENDED).toList()) {
-                    add(
-                            table,
-                            service,
-                            it.instance(),
-                            it.node().address().toString(),
-                            RecentlyEndedInstances.status(it),
-                            "no: it " + RecentlyEndedInstances.how(it));
+                    if (entries.stream()
+                            .noneMatch(kept -> kept.instance().key().equals(it.instance().key()))) {
+                        add(
+                                table,
+                                service,
+                                it.instance(),
+                                it.node().address().toString(),
+                                RecentlyEndedInstances.status(it),
+                                "no: it " + RecentlyEndedInstances.how(it));
+                    }
                 }
             }
         }

@@ -270,6 +270,7 @@ final class FixedAddressService {
 
     private Optional<CatalogEntry> listed() {
         return node.catalog().all(instance.service()).stream()
+                .filter(it -> it.isAnnounced() || it.isHeld())
                 .filter(it -> it.instance().id().equals(instance.id()))
                 .findFirst();
     }

@@ -108,11 +108,13 @@ class OutageTest {
     @Test
     void aServiceIsDownIfNoInstanceReplies() {
         Catalog catalog =
-                CatalogKeeper.catalogOf(
-                        List.of(
-                                member(1, "cart", MemberStatus.SUSPECT),
-                                member(2, "cart", MemberStatus.ALIVE),
-                                member(3, "stock", MemberStatus.SUSPECT)));
+                new CatalogKeeper()
+                        .update(
+                                List.of(
+                                        member(1, "cart", MemberStatus.SUSPECT),
+                                        member(2, "cart", MemberStatus.ALIVE),
+                                        member(3, "stock", MemberStatus.SUSPECT)),
+                                0);
 
         Answer answer =
                 ServicesCommand.listAll(

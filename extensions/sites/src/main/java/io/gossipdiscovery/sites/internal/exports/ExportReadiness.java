@@ -2,6 +2,7 @@ package io.gossipdiscovery.sites.internal.exports;
 
 import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
+import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -104,7 +105,9 @@ final class ExportReadiness {
                 && (node.joinStatus().lacksSeed()
                         || node.members().stream()
                                 .noneMatch(it -> it.status().isLive() && it.links().isEmpty()))
-                && exported.stream().allMatch(it -> node.catalog().all(it).isEmpty());
+                && exported.stream()
+                        .flatMap(it -> node.catalog().all(it).stream())
+                        .noneMatch(CatalogEntry::isAnnounced);
     }
 
     /**
