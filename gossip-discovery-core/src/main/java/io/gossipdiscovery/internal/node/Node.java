@@ -7,7 +7,6 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.engine.Engine;
 import io.gossipdiscovery.internal.node.engine.Supervisor;
 import io.gossipdiscovery.internal.report.EncryptionStatus;
-import io.gossipdiscovery.internal.report.SettingsComparison;
 import io.gossipdiscovery.internal.report.history.ClusterEventLogger;
 import io.gossipdiscovery.internal.report.history.DroppedInstanceLogger;
 import io.gossipdiscovery.internal.report.history.History;
@@ -29,7 +28,6 @@ import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.messaging.Messaging;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.Visibility;
@@ -291,19 +289,9 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         return messaging;
     }
 
-    /** Adds a value that {@link #compareSettings} compares, such as the version of Spring Boot. */
-    void addSetting(String name, String value) {
-        addedSettings.put(name, value);
-    }
-
+    /** Returns further values that members compare, such as the version of Spring Boot. */
     Map<String, String> addedSettings() {
         return addedSettings;
-    }
-
-    public CompletableFuture<SettingsComparison> compareSettings(Duration timeout) {
-        return messaging
-                .ask(QueryResponder.QUESTION, new byte[0], timeout)
-                .thenApply(QueryResponder::compare);
     }
 
     private void answer(NodeId asker, Message.Answer answer) {
@@ -312,10 +300,6 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
 
     public Counters counters() {
         return supervisor.engine().eventLoop().counters();
-    }
-
-    public Duration cpuTime() {
-        return supervisor.engine().eventLoop().cpuTime();
     }
 
     public History history() {
@@ -347,16 +331,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
                 keySource.isUnprotected(ring));
     }
 
-    public boolean isUnreached() {
-        return warnings.isUnreached();
-    }
-
     public boolean isRunning() {
         return !isClosing.get();
-    }
-
-    public Optional<String> failure() {
-        return supervisor.failure();
     }
 
     JoinStatus joinStatus() {
@@ -381,16 +357,12 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         return isRunning() && !isLeaving.get();
     }
 
-    public void reportUnreachable(NodeId owner, String host, int port) {
-        supervisor.command((swim, now) -> swim.sendUnreachable(now, owner, host, port));
+    Supervisor supervisor() {
+        return supervisor;
     }
 
-    public List<Instance> unreachableInstances() {
-        return warnings.unreachableInstances();
-    }
-
-    public void checkNow(Address address) {
-        supervisor.command((swim, now) -> swim.checkNow(now, address));
+    WarningLogger warnings() {
+        return warnings;
     }
 
     public CompletableFuture<Visibility> awaitVisible(double fraction, Duration timeout) {

@@ -71,17 +71,19 @@ public final class NodeDiagnostics implements Diagnostics {
      * @throws IllegalStateException if this node has left or is closed
      */
     public CompletableFuture<SettingsComparison> compareSettings(Duration timeout) {
-        return node.compareSettings(timeout);
+        return node.messaging()
+                .ask(QueryResponder.QUESTION, new byte[0], timeout)
+                .thenApply(QueryResponder::compare);
     }
 
     @Override
     public void addSetting(String name, String value) {
-        node.addSetting(name, value);
+        node.addedSettings().put(name, value);
     }
 
     @Override
     public List<Instance> unreachableInstances() {
-        return node.unreachableInstances();
+        return node.warnings().unreachableInstances();
     }
 
     /**
@@ -92,7 +94,10 @@ public final class NodeDiagnostics implements Diagnostics {
      * @param owner the node that announces the instance
      */
     public void reportUnreachable(NodeId owner, Instance instance) {
-        node.reportUnreachable(owner, instance.host(), instance.port());
+        node.supervisor()
+                .command(
+                        (swim, now) ->
+                                swim.sendUnreachable(now, owner, instance.host(), instance.port()));
     }
 
     /** Returns this node's key ids and the members that lag behind in a key rotation. */
@@ -180,7 +185,7 @@ public final class NodeDiagnostics implements Diagnostics {
 
     @Override
     public boolean isUnreached() {
-        return node.isUnreached();
+        return node.warnings().isUnreached();
     }
 
     @Override
@@ -198,12 +203,12 @@ public final class NodeDiagnostics implements Diagnostics {
      * closed, or if the JVM does not measure it.
      */
     public Duration cpuTime() {
-        return node.cpuTime();
+        return node.supervisor().engine().eventLoop().cpuTime();
     }
 
     @Override
     public Optional<String> failure() {
-        return node.failure();
+        return node.supervisor().failure();
     }
 
     /**

@@ -75,7 +75,7 @@ final class QueryResponder {
         lines.add("labels: " + config.labels());
         lines.add("local health: " + node.view().localHealth());
         lines.add("isolated: " + node.view().isIsolated());
-        lines.add("unreached: " + node.isUnreached());
+        lines.add("unreached: " + node.warnings().isUnreached());
         lines.add("counters: " + counters);
         lines.add("dropped packets: " + node.history().activity().rejections());
         if (node.view().peers() == 0) {
@@ -83,7 +83,7 @@ final class QueryResponder {
         }
         return new NodeReport(
                 settings(node),
-                node.unreachableInstances().stream().map(Instance::key).toList(),
+                node.warnings().unreachableInstances().stream().map(Instance::key).toList(),
                 lines);
     }
 

@@ -150,7 +150,7 @@ public final class RunningNode implements GossipDiscovery {
 
     @Override
     public void checkNow(Address address) {
-        node.checkNow(address);
+        node.supervisor().command((swim, now) -> swim.checkNow(now, address));
     }
 
     @Override

@@ -90,8 +90,7 @@ class MonitoredInstanceTest {
 
         List<Map<String, Object>> groups =
                 PrometheusTargets.of(
-                        MonitoredInstance.list(
-                                members, new CatalogKeeper().update(members, 0), ended, NOW));
+                        MonitoredInstance.list(new CatalogKeeper().update(members, 0), ended, NOW));
 
         assertThat(groups)
                 .map(it -> it.get("targets"))
@@ -125,8 +124,7 @@ class MonitoredInstanceTest {
     }
 
     private List<String> listed() {
-        return MonitoredInstance.list(members, new CatalogKeeper().update(members, 0), ended, NOW)
-                .stream()
+        return MonitoredInstance.list(new CatalogKeeper().update(members, 0), ended, NOW).stream()
                 .map(it -> it.instance().id() + " " + it.status())
                 .toList();
     }
