@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.catalog;
 
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -62,6 +62,9 @@ public final class UnconfirmedInstances {
 
     /** Whether rows were added since the addresses of all members were last compared with them. */
     private boolean hasNewRows;
+
+    /** The addresses that other instances have taken during the current update. */
+    private Set<Target> used = new HashSet<>();
 
     /** A clock that stands still while this node has no peers. */
     private long connectedNanos;
@@ -122,6 +125,10 @@ public final class UnconfirmedInstances {
     void update(String service, List<Announcement> before, Announcements.Listing now) {
         List<Row> next = new ArrayList<>(rows.getOrDefault(service, List.of()));
         size -= next.size();
+        if (!now.copies().isEmpty()) {
+            noteArrivals(
+                    Stream.concat(before.stream(), next.stream().map(Row::last)), now.listed());
+        }
         next.removeIf(it -> !isUnconfirmed(it.last, now));
         for (Announcement it : before) {
             int limit = it.held == null ? MAX_ROWS : MAX_ROWS / 2;
@@ -132,6 +139,17 @@ public final class UnconfirmedInstances {
         }
         size += next.size();
         rows.compute(service, (key, old) -> next.isEmpty() ? null : next);
+    }
+
+    /**
+     * A held instance takes over an address only if it is new, because many of them may share the
+     * address of a proxy. That is always so for imports through an ingress.
+     */
+    private void noteArrivals(Stream<Announcement> known, List<Announcement> listed) {
+        Set<Instance.Key> keys = known.map(it -> it.instance.key()).collect(Collectors.toSet());
+        listed.stream()
+                .filter(it -> it.instance.site().isEmpty() && !keys.contains(it.instance.key()))
+                .forEach(it -> used.add(Target.of(it.instance)));
     }
 
     /** Returns whether an announcement has ended without a word about the instance itself. */
@@ -155,33 +173,16 @@ public final class UnconfirmedInstances {
 
     /** Ends the instances whose address a replying member uses, and returns their services. */
     Set<String> endReplaced(Collection<Member> changed) {
-        if (isEmpty()) {
-            return Set.of();
-        }
-        Set<Target> used = new HashSet<>();
         for (Member member : hasNewRows ? announcements.members() : changed) {
-            if (member.status().isLive() && !member.isUnresponsive()) {
+            if (!isEmpty() && member.status().isLive() && !member.isUnresponsive()) {
                 used.add(new Target(member.id().address().host(), member.id().address().port()));
-                confirmedBy(member)
-                        .filter(it -> it.port() != 0)
-                        .forEach(it -> used.add(Target.of(it)));
+                member.instances().forEach(it -> used.add(Target.of(it)));
             }
         }
+        Set<String> services = endIf(row -> row.target.port() != 0 && used.contains(row.target));
         hasNewRows = false;
-        return endIf(row -> used.contains(row.target));
-    }
-
-    /** Imports are left out, because all services of a site may have the address of its ingress. */
-    private static Stream<Instance> confirmedBy(Member member) {
-        return Stream.concat(
-                member.instances().stream(),
-                member.held().stream()
-                        .filter(
-                                it ->
-                                        it.holding() == Holding.BESIDE
-                                                || it.holding() == Holding.ELSEWHERE)
-                        .filter(it -> !it.isWithdrawn() && it.instance().site().isEmpty())
-                        .map(HeldInstance::instance));
+        used = new HashSet<>();
+        return services;
     }
 
     /**

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What a node does with the instances of members that it has lost. Member 1 is the node itself. */
 class UnconfirmedInstancesTest {
@@ -345,6 +346,19 @@ class UnconfirmedInstancesTest {
         members.put(3, member(3, MemberStatus.SUSPECT, List.of(instance(2).withService("mail"))));
 
         set(2, MemberStatus.DEAD);
+
+        assertThat(called()).containsExactly("2");
+    }
+
+    @Test
+    void clientsBehindOneProxyStayWhileAnotherBridgeTakesThemOver() {
+        List<Instance> clients =
+                Stream.of("orders", "mail", "stock").map(instance(2)::withService).toList();
+        hold(20, 1, Holding.ELSEWHERE, clients.subList(0, 2));
+        hold(21, 1, Holding.ELSEWHERE, clients.subList(2, 3));
+
+        stop(20);
+        hold(21, 1, Holding.ELSEWHERE, clients.subList(1, 3));
 
         assertThat(called()).containsExactly("2");
     }

@@ -120,7 +120,7 @@ class MonitoredInstanceTest {
     }
 
     private NodeId nextNode() {
-        return new NodeId(Address.parse("10.0.0.7:7946"), 1 + members.size() + ended.size());
+        return new NodeId(Address.parse("10.0.0.7:" + (7946 + members.size() + ended.size())), 1);
     }
 
     private List<String> listed() {

@@ -162,7 +162,6 @@ class QueryTest {
                                 group(
                                         "020001"
                                                 + "00"
-                                                + "00"
                                                 + "01"
                                                 + group("00000000" + more)
                                                 + "0100"
