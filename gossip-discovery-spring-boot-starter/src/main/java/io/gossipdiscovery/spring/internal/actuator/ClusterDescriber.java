@@ -362,7 +362,7 @@ final class ClusterDescriber {
                 && (lastEnd == null || tried.last().isAfter(lastEnd))) {
             return ServiceState.OTHER_REGISTRY;
         }
-        if (instances.stream().anyMatch(it -> runs(it) && it.callable())) {
+        if (instances.stream().anyMatch(InstanceDescriptor::callable)) {
             return ServiceState.NO_REPLY;
         }
         if (instances.stream().anyMatch(ClusterDescriber::runs)) {

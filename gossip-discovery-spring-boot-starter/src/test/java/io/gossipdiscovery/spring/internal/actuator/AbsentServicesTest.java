@@ -107,7 +107,7 @@ class AbsentServicesTest {
         stock.register(stock.registered().get(0).withStatus(InstanceStatus.DOWN));
 
         awaitField("/stock", "$.state", "NOT_CALLABLE");
-        awaitField("/stock", "$.instances[*].reason", List.of("OUT_OF_SERVICE"));
+        awaitField("/stock", "$.instances[*].reason", List.of("DOWN"));
     }
 
     @Test

@@ -15,6 +15,7 @@ class ServiceStateTest {
     void aServiceIsCallableOnlyIfAnInstanceThatGetsCallsReplies() {
         assertThat(state(called(InstanceState.SUSPECT), called(InstanceState.UNREACHABLE)))
                 .isEqualTo("NO_REPLY");
+        assertThat(state(called(InstanceState.DEAD))).isEqualTo("NO_REPLY");
         assertThat(state(called(InstanceState.SUSPECT), called(InstanceState.UP)))
                 .isEqualTo("CALLABLE");
     }

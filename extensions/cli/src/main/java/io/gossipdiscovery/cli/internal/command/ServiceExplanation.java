@@ -112,7 +112,12 @@ final class ServiceExplanation {
         if (!routes.isEmpty() && without.size() == routes.size()) {
             boolean isDown = ClusterView.isDown(view.catalog(), service);
             String text = isDown ? ClusterView.downText(view.catalog(), service) : service;
-            return List.of("Nobody can call " + text + ".");
+            return List.of(
+                    view.catalog().route(service).isFallback()
+                            ? "No instance of "
+                                    + service
+                                    + " is confirmed to be running. Calls go to the last known ones."
+                            : "Nobody can call " + text + ".");
         }
         String count =
                 "%d of %d nodes would call %s."
