@@ -84,7 +84,7 @@ class ServicesOnThePageTest {
         cluster.kill("edge-1");
         browser.await(".large-tiles [data-show='billing-1']", "held by edge-1, which has ended");
         browser.click(".large-tiles [data-show='db-1'] small");
-        browser.await("aside", "The member on its machine, edge-1, does not reply.");
+        browser.await("aside", "No member announces it any more.");
         assertThat(browser.consoleMessages()).isEmpty();
     }
 
