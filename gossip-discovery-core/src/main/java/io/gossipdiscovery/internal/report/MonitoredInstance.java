@@ -11,6 +11,7 @@ import io.gossipdiscovery.model.NodeId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,6 +76,8 @@ public record MonitoredInstance(
                 }
             }
         }
+        // If two have the same address, readers take the first, which should be the member's own.
+        all.sort(Comparator.comparing(MonitoredInstance::isHeld));
         return all;
     }
 

@@ -376,7 +376,7 @@ class ProblemTrackerTest {
     }
 
     @Test
-    void aServiceThatHasOnlyOrphansIsAProblem() {
+    void aServiceThatHasOnlyUnconfirmedInstancesIsAProblem() {
         set(1, List.of(), List.of(orders(1)), List.of(), List.of());
         end(1, MemberStatus.DEAD);
 

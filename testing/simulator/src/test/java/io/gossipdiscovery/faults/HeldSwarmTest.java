@@ -131,7 +131,9 @@ class HeldSwarmTest {
                 .toList();
     }
 
-    /** Leaves out the orphans, which each node keeps for itself until their ports fail. */
+    /**
+     * Leaves out unconfirmed instances, which each node keeps for itself until their ports fail.
+     */
     private static List<CatalogEntry> announced(SimNode node) {
         return held(node).stream().filter(it -> it.isAnnounced()).toList();
     }

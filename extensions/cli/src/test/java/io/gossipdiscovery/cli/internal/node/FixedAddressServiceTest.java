@@ -108,7 +108,7 @@ class FixedAddressServiceTest {
     }
 
     @Test
-    void aDeadServiceDoesNotStayAsAnOrphan() {
+    void aDeadServiceDoesNotStayUnconfirmed() {
         FixedAddressService earlier = service(first, DB);
         earlier.forbidProbes(); // otherwise, the node would find out by itself
         earlier.update(ACCEPTED);
