@@ -266,11 +266,7 @@ final class EurekaResponseCache {
         route.leftOut()
                 .forEach(
                         (entry, reason) -> {
-                            boolean staysUp =
-                                    entry.isHeld()
-                                            ? reason == InstanceState.NO_PORT
-                                            : entry.isAnswering();
-                            if (entry.isUp() && staysUp) {
+                            if (entry.isUp() && staysUp(entry, reason)) {
                                 all.add(new Listed(service, entry, InstanceStatus.UP));
                             } else if (reason != InstanceState.DEAD
                                     && reason != InstanceState.UNREACHABLE) {
@@ -280,6 +276,18 @@ final class EurekaResponseCache {
                             }
                         });
         return all;
+    }
+
+    /**
+     * Returns whether Eureka's clients may call an instance that is not on the route. The client of
+     * a lost bridge is unconfirmed only until this one has taken it over, but callers would keep it
+     * as DOWN until their next fetch.
+     */
+    private static boolean staysUp(CatalogEntry entry, InstanceState reason) {
+        if (reason == InstanceState.UNCONFIRMED) {
+            return EurekaRegistration.isMarked(entry);
+        }
+        return entry.isHeld() ? reason == InstanceState.NO_PORT : entry.isAnswering();
     }
 
     private static InstanceStatus notUp(InstanceStatus status) {
