@@ -224,7 +224,9 @@ class ActuatorTest {
                 .containsEntry("callable", true) // because there is no other one
                 .extractingByKey("ejection", MAP)
                 .containsOnlyKeys("since", "failures", "reason")
-                .containsEntry("failures", 2) // the call and its check
+                // The call and its first check. Further checks follow every second.
+                .hasEntrySatisfying(
+                        "failures", it -> assertThat((int) it).isGreaterThanOrEqualTo(2))
                 .containsEntry("reason", "TLS");
         assertThat(JsonPath.<List<String>>read(json, "$.events[?(@.kind == 'EJECTED')].reason"))
                 .containsExactly("TLS");
@@ -232,7 +234,7 @@ class ActuatorTest {
                         JsonPath.<Map<String, Object>>read(
                                 get(shop, "gossip/" + called.getInstanceId()), "$.calls"))
                 .containsOnlyKeys("failed", "last", "reason")
-                .containsEntry("failed", 2);
+                .hasEntrySatisfying("failed", it -> assertThat((int) it).isGreaterThanOrEqualTo(2));
 
         call(called, null);
         assertThat(JsonPath.<String>read(get(shop, "gossip"), "$.services.stock[0].state"))
