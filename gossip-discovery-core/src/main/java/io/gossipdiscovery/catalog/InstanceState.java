@@ -43,7 +43,7 @@ public enum InstanceState {
     UNCONFIRMED("no node announces it any more"),
     /** The instance runs in another site, and no working link confirms it. A last resort. */
     SITE_DISCONNECTED("its site is disconnected"),
-    /** Nobody confirms that the instance is running, and a check could not connect to its port. */
+    /** The instance is not confirmed to be running, and a check could not connect to its port. */
     UNREACHABLE("no node vouches for it, and its port accepts no connection"),
     /** The instance has no port, so it can be listed but not called. */
     NO_PORT("it has no port"),

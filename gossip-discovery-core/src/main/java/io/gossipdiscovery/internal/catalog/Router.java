@@ -145,8 +145,8 @@ public final class Router {
         if (status != InstanceStatus.UP && status != InstanceStatus.DRAINING) {
             return InstanceState.valueOf(status.name());
         }
-        // Whatever stops a client's heartbeats may also stop the checks, so silence adds no
-        // evidence.
+        // A timeout does not count against an overdue client, because the fault that stops its
+        // heartbeats may also stop the checks.
         boolean isOverdue = isAnnounced && it.is(Holding.OVERDUE);
         if (port == Verdict.REFUSED || port == Verdict.SILENT && !isOverdue) {
             return UNREACHABLE;
