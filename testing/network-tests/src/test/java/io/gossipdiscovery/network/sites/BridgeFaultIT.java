@@ -77,9 +77,11 @@ class BridgeFaultIT {
                                     EUREKA_PORT);
             nothingIsLostWhileRejecting("eu", heartbeats, "heartbeats of many clients");
 
-            last.kill();
-            assertAllStayListed(Duration.ofSeconds(3L * HEARTBEAT_SECONDS));
-            awaitListed(providers(FIRST_PROVIDER, LAST_PROVIDER - 1));
+            long killed = last.kill();
+            String survivors = providers(FIRST_PROVIDER, LAST_PROVIDER - 1);
+            awaitListed(survivors);
+            assertThat(sites.facts().values("eu", called("orders"), killed))
+                    .containsOnly(survivors);
         } catch (AssertionError | RuntimeException e) {
             logs.forEach(System.err::println);
             throw e;
