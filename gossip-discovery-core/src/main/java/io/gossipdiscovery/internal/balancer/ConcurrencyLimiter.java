@@ -2,86 +2,89 @@ package io.gossipdiscovery.internal.balancer;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayDeque;
-import java.util.Queue;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks the running calls of one instance and estimates how many it can handle. Not thread-safe.
+ * Decides whether an instance has room for extra calls, which are redirected to it from other
+ * instances. It never restricts the instance's regular round robin share. Not thread-safe.
  *
- * <p>The concurrency limit adapts as in TCP Vegas. It grows while responses take about the usual
- * time, and shrinks while they take longer. It is halved after a sign of overload, such as HTTP
- * 503.
+ * <p>An instance has no room only if extra calls make it worse. Its concurrency limit adapts as in
+ * TCP Vegas: it grows while responses take about as long as the <em>baseline</em>, and shrinks
+ * while they take longer. The baseline is normally the usual duration of the service's calls. If
+ * the instance stays slow although it gets no extra calls, the cause lies elsewhere, for example in
+ * a shared database, and its current duration becomes the baseline.
  *
- * <p>The limit applies only to extra calls that the load balancer redirects to this instance from
- * other instances. It never restricts the instance's regular round robin share.
+ * <p>Rejections such as HTTP 429 and 503 leave the limit alone. They do not show that extra calls
+ * were the cause, and an instance that rejects what it cannot handle already protects itself.
  */
 final class ConcurrencyLimiter {
     /**
-     * The timeout in seconds after which a call stops counting as running, in case its end is never
-     * reported. If calls usually take longer than a second, the timeout grows in proportion. For
-     * example, it triples for calls that usually take three seconds.
+     * A call whose end is never reported stops counting as running after this many seconds, or
+     * after this multiple of the usual duration if that is longer.
      */
-    private static final int EXPIRY_SECONDS = 10;
+    private static final int EXPIRY_FACTOR = 10;
 
-    /**
-     * An instance has a backlog if one of its calls has been running for this multiple of the usual
-     * call duration.
-     */
+    /** An instance has a backlog if a call has run for this multiple of the usual duration. */
     private static final double BACKLOG_FACTOR = 2;
 
-    /**
-     * The target duration of a call, as a multiple of the usual duration. A faster response raises
-     * the concurrency limit, and a slower response lowers it.
-     */
+    /** A response within this multiple of the baseline raises the limit. Others lower it. */
     private static final double TARGET_FACTOR = 1.5;
 
-    /** The maximum amount by which one response raises the concurrency limit. */
+    /**
+     * The most by which one response raises the limit, as a fraction of the running calls. A
+     * relative step lets the limit catch up with bursts.
+     */
     private static final double STEP = 0.05;
 
     /**
-     * The lower bound of the concurrency limit. No calls are redirected to an instance while its
-     * limit is zero or less. The bound is slightly negative, so an overloaded instance must give a
-     * number of fast responses before it gets redirected calls again.
+     * The lower bound of the limit. It is negative, so that an overloaded instance must give a
+     * number of fast responses before it gets extra calls again.
      */
     private static final double MIN_LIMIT = -1;
 
     /**
-     * An instance is suspiciously fast if its calls take less than this fraction of the service's
-     * usual duration. It may be answering without doing the work, so no extra calls are redirected
-     * to it.
+     * An instance must have had no room for this many of its call durations before its baseline is
+     * measured, so that a queue of extra calls can drain.
+     */
+    private static final int DRAIN_DURATIONS = 10;
+
+    /**
+     * A timeout shows an overload if it is within this multiple of the instance's average duration.
+     * If the other responses are far from timing out, the cause was the request and not the load.
+     */
+    private static final int NEAR_TIMEOUT_FACTOR = 5;
+
+    /** After an overload, the baseline is not raised for this long. */
+    private static final long OVERLOAD_MEMORY_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /**
+     * An instance whose calls take less than this fraction of the usual duration may be answering
+     * without doing the work, so it gets no extra calls.
      */
     private static final double TOO_QUICK_FACTOR = 0.25;
 
     /**
-     * The second threshold for detecting an instance that answers too fast to be doing the work. It
-     * is applied together with {@link #TOO_QUICK_FACTOR}, but compares the geometric means of the
-     * call durations. Unlike averages, these are hardly distorted by a few very long calls.
+     * To be too quick, an instance must also stay below this fraction of the usual geometric mean.
+     * Otherwise, a few very long calls, such as exports, would make all instances look too quick.
      */
     private static final double TYPICAL_FACTOR = 0.75;
 
-    /**
-     * The approximate number of recent responses in the moving average of an instance's call
-     * duration.
-     */
+    /** The approximate number of responses in the moving averages of the duration. */
     private static final int DURATION_WINDOW = 20;
-
-    /**
-     * An idle instance normally accepts a failover call regardless of its concurrency limit. After
-     * a sign of overload, such as HTTP 503, that exception is suspended for this long.
-     */
-    private static final long OVERLOAD_MEMORY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final SiblingBaseline group;
 
-    /**
-     * The calls in the order in which they started. A finished call is removed once it reaches the
-     * head of the queue.
-     */
-    private final Queue<Call<?>> started = new ArrayDeque<>();
+    /** The running calls, oldest first. */
+    private final Set<Call<?>> running = new LinkedHashSet<>();
 
-    private int running;
     private double limit = 2;
+    private long hadRoomNanos;
+
+    /** The duration without extra calls. It applies while it is above the usual duration. */
+    private double baselineNanos;
+
     private @Nullable Long overloadNanos;
     private int successes;
     private double averageNanos;
@@ -93,59 +96,72 @@ final class ConcurrencyLimiter {
 
     void start(Call<?> call) {
         running(call.startNanos);
-        started.add(call);
-        running++;
+        running.add(call);
     }
 
     void end(Call<?> call, Outcome outcome, long nowNanos) {
-        stopCounting(call);
+        running.remove(call);
+        if (limit > 0) {
+            hadRoomNanos = nowNanos;
+        }
+        long duration = Math.max(0, nowNanos - call.startNanos);
         if (outcome == Outcome.SUCCESS) {
-            succeeded(Math.max(0, nowNanos - call.startNanos));
-        } else if (outcome.suggestsOverload()) {
+            adaptLimit(duration);
+            adaptBaseline(nowNanos);
+        } else if (outcome.isUnanswered()
+                && duration > averageNanos
+                && duration < NEAR_TIMEOUT_FACTOR * averageNanos) {
             limit = (limit + MIN_LIMIT) / 2;
+            baselineNanos = 0;
             overloadNanos = nowNanos;
         }
     }
 
-    private void succeeded(long durationNanos) {
-        if (group.usualNanos() > 0) {
-            double next = limit + STEP * (1 - durationNanos / (TARGET_FACTOR * group.usualNanos()));
-            // Do not raise the limit far above the actual load, because nothing shows that the
-            // instance could handle that much.
-            limit = Math.max(MIN_LIMIT, Math.min(next, Math.max(limit, 2 * running + 2)));
+    private void adaptLimit(long durationNanos) {
+        double target = TARGET_FACTOR * Math.max(baselineNanos, group.usualNanos());
+        if (target > 0) {
+            int concurrency = running.size() + 1;
+            double next = limit + STEP * concurrency * (1 - durationNanos / target);
+            // Nothing shows that the instance could handle far more than its actual load.
+            double max = Math.max(limit, 2 * concurrency);
+            limit = Math.max(MIN_LIMIT, Math.min(next, max));
         }
         successes = Math.min(successes + 1, DURATION_WINDOW);
         averageNanos += (durationNanos - averageNanos) / successes;
         averageLog += (Math.log1p(durationNanos) - averageLog) / successes;
     }
 
-    int running(long nowNanos) {
-        double expiry = EXPIRY_SECONDS * Math.max(TimeUnit.SECONDS.toNanos(1), group.usualNanos());
-        for (Call<?> first = started.peek();
-                first != null && (!first.isRunning || nowNanos - first.startNanos > expiry);
-                first = started.peek()) {
-            stopCounting(started.remove());
+    /** The baseline rises only while there are no extra calls, but follows a recovery at once. */
+    private void adaptBaseline(long nowNanos) {
+        baselineNanos = Math.min(baselineNanos, averageNanos);
+        if (nowNanos - hadRoomNanos > DRAIN_DURATIONS * averageNanos && !wasOverloaded(nowNanos)) {
+            baselineNanos = averageNanos;
+            limit = running.size() + 1;
         }
-        return running;
     }
 
-    private void stopCounting(Call<?> call) {
-        if (call.isRunning) {
-            call.isRunning = false;
-            running--;
+    private boolean wasOverloaded(long nowNanos) {
+        return overloadNanos != null && nowNanos - overloadNanos < OVERLOAD_MEMORY_NANOS;
+    }
+
+    int running(long nowNanos) {
+        double expiry = EXPIRY_FACTOR * Math.max(TimeUnit.SECONDS.toNanos(1), group.usualNanos());
+        while (hasCallOfAge(expiry, nowNanos)) {
+            running.remove(running.iterator().next());
         }
+        return running.size();
     }
 
     boolean hasBacklog(long nowNanos) {
-        return running(nowNanos) > 0
-                && nowNanos - started.element().startNanos >= BACKLOG_FACTOR * group.usualNanos();
+        return running(nowNanos) > 0 && hasCallOfAge(BACKLOG_FACTOR * group.usualNanos(), nowNanos);
     }
 
-    /** Returns whether the instance has capacity for a call beyond its round robin share. */
+    private boolean hasCallOfAge(double nanos, long nowNanos) {
+        return !running.isEmpty() && nowNanos - running.iterator().next().startNanos >= nanos;
+    }
+
+    /** Returns whether the instance has room for a call beyond its round robin share. */
     boolean canTakeOver(long nowNanos) {
-        // Do not redirect calls to an instance that answers much faster than the others, because it
-        // may not be doing the work. Compare the geometric means of the call durations as well as
-        // the averages, because a few very long calls can distort an average.
         boolean isTooQuick =
                 successes > 0
                         && averageNanos < TOO_QUICK_FACTOR * group.usualNanos()
@@ -154,14 +170,12 @@ final class ConcurrencyLimiter {
     }
 
     /**
-     * Returns whether the instance has capacity for a call that fails over to it. An idle instance
-     * accepts the call regardless of its concurrency limit, unless it was recently overloaded. It
-     * needs such calls, because the limit cannot rise again without any.
+     * Returns whether the instance has room for a call that fails over to it. An idle instance
+     * accepts the call unless it was recently overloaded, because its limit cannot rise again
+     * without calls.
      */
     boolean canStandIn(long nowNanos) {
-        boolean isRested =
-                overloadNanos == null || nowNanos - overloadNanos >= OVERLOAD_MEMORY_NANOS;
-        return canTakeOver(nowNanos) || isRested && running(nowNanos) == 0;
+        return canTakeOver(nowNanos) || running.isEmpty() && !wasOverloaded(nowNanos);
     }
 
     /** Returns the average duration of the latest successful calls, or 0 if there was none. */

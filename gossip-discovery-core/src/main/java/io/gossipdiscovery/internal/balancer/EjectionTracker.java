@@ -1,9 +1,8 @@
 package io.gossipdiscovery.internal.balancer;
 
-import io.gossipdiscovery.internal.balancer.Caller.Check;
-
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,41 +11,42 @@ import java.util.Set;
 
 /**
  * Tracks the instances that are ejected (excluded from load balancing) because the caller cannot
- * connect to them, and says which connections should be checked. Guarded by the lock of the {@link
- * Caller}.
+ * connect to them, and says which connections should be checked. Not thread-safe.
  *
  * <p>A failed connection ejects an instance immediately. A check then confirms or lifts the
  * ejection, because the failure may have concerned another host, such as the target of a redirect.
  * Further checks detect when the instance is back, without risking a real call.
  */
 final class EjectionTracker {
+    /** This many siblings of an unreachable instance are checked too. */
+    private static final int CHECKED_SIBLINGS = 2;
+
     private final long maxNanos;
+    private final Runnable onChange;
 
     /**
      * The ejected instances, oldest ejection first, which is also the order in which they expire.
      */
     private final Set<InstanceRecord> ejected = new LinkedHashSet<>();
 
-    private final Map<InstanceRecord, Check> wanted = new LinkedHashMap<>();
+    private final Map<InstanceRecord, CheckRequest> wanted = new LinkedHashMap<>();
 
     /** A copy of {@link #wanted} for readers without the lock. */
-    private volatile List<Check> wantedChecks = List.of();
-
-    private long version;
+    private volatile List<CheckRequest> wantedChecks = List.of();
 
     /**
      * Creates a tracker that excludes an unreachable instance for at most {@code maxNanos}. Zero
      * disables ejection.
+     *
+     * @param onChange runs whenever the set of ejected instances changes
      */
-    EjectionTracker(long maxNanos) {
+    EjectionTracker(long maxNanos, Runnable onChange) {
         this.maxNanos = maxNanos;
+        this.onChange = onChange;
     }
 
-    /**
-     * Readmits the instances whose ejection has expired, and returns a counter that increases
-     * whenever the set of ejected instances changes.
-     */
-    long version(long nowNanos) {
+    /** Readmits the instances whose ejection has expired. */
+    void expire(long nowNanos) {
         while (!ejected.isEmpty()) {
             InstanceRecord first = ejected.iterator().next();
             if (first.ejection != null && nowNanos - first.ejection.sinceNanos() < maxNanos) {
@@ -54,7 +54,6 @@ final class EjectionTracker {
             }
             end(first, nowNanos);
         }
-        return version;
     }
 
     void callFailed(Call<?> call, ConnectionFailure failure, long nowNanos) {
@@ -67,7 +66,7 @@ final class EjectionTracker {
         }
         if (maxNanos > 0) {
             eject(record, failure, nowNanos);
-            setWanted(record, new Check(record, failure, !record.isEjectionConfirmed));
+            setWanted(record, new CheckRequest(record, failure, !record.isEjectionConfirmed));
         }
     }
 
@@ -87,21 +86,28 @@ final class EjectionTracker {
 
     /** Asks for one connection check of an instance that has not failed. */
     void want(InstanceRecord record, ConnectionFailure expected) {
-        if (maxNanos > 0 && !isWanted(record)) {
-            setWanted(record, new Check(record, expected, false));
+        if (maxNanos > 0 && !wanted.containsKey(record)) {
+            setWanted(record, new CheckRequest(record, expected, false));
         }
     }
 
-    boolean isWanted(InstanceRecord record) {
-        return wanted.containsKey(record);
+    /**
+     * Asks for checks of a few siblings of an unreachable instance, so that the outage of a whole
+     * site is found by checks rather than by failing calls.
+     */
+    void wantSiblings(CheckRequest failed, Collection<InstanceRecord> all) {
+        all.stream()
+                .filter(it -> it.group == failed.record().group && !wanted.containsKey(it))
+                .limit(CHECKED_SIBLINGS)
+                .forEach(it -> want(it, failed.seen()));
     }
 
-    List<Check> wantedChecks() {
+    List<CheckRequest> wantedChecks() {
         return wantedChecks;
     }
 
-    private void setWanted(InstanceRecord record, @Nullable Check check) {
-        if (check != null || isWanted(record)) {
+    private void setWanted(InstanceRecord record, @Nullable CheckRequest check) {
+        if (check != null || wanted.containsKey(record)) {
             wanted.compute(record, (key, old) -> check);
             wantedChecks = List.copyOf(wanted.values());
         }
@@ -112,21 +118,26 @@ final class EjectionTracker {
      * first check to confirm that the caller cannot connect to the instance.
      */
     boolean checked(
-            Check check, @Nullable ConnectionFailure failure, long startNanos, long nowNanos) {
-        InstanceRecord record = check.record;
+            CheckRequest check,
+            @Nullable ConnectionFailure failure,
+            long startNanos,
+            long nowNanos) {
+        InstanceRecord record = check.record();
         if (failure == null || record.isGone) {
             end(record, nowNanos);
             return false;
         }
         if (failure != ConnectionFailure.REFUSED && record.hasAnsweredSince(startNanos)) {
-            setWanted(record, record.ejection == null ? null : new Check(record, failure, false));
+            setWanted(
+                    record,
+                    record.ejection == null ? null : new CheckRequest(record, failure, false));
             endAllButRefused(nowNanos);
             return false;
         }
         boolean isNew = !record.isEjectionConfirmed;
         eject(record, failure, nowNanos);
         record.isEjectionConfirmed = true;
-        setWanted(record, new Check(record, failure, false));
+        setWanted(record, new CheckRequest(record, failure, false));
         return isNew;
     }
 
@@ -136,7 +147,7 @@ final class EjectionTracker {
         } else {
             record.ejection = new Ejection(failure, 1, nowNanos, nowNanos);
             ejected.add(record);
-            version++;
+            onChange.run();
         }
     }
 
@@ -148,7 +159,7 @@ final class EjectionTracker {
             }
             record.ejection = null;
             record.isEjectionConfirmed = false;
-            version++;
+            onChange.run();
         }
     }
 

@@ -10,10 +10,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.DoubleSupplier;
 
 /**
- * The call statistics, health and connection state that a {@link Caller} keeps for one service
- * instance. Guarded by the lock of that caller.
+ * The call statistics, health and connection state that a {@link Balancer} keeps for one service
+ * instance. Not thread-safe.
  */
 final class InstanceRecord {
     /** The number of recent calls that {@link CallStatistics} reports on. */
@@ -26,7 +27,9 @@ final class InstanceRecord {
     final HealthScore health = new HealthScore();
     final DecayingCounter startedCalls = new DecayingCounter();
 
-    /** The instance's priority and routing attributes, as last passed to {@link Caller#update}. */
+    /**
+     * The instance's priority and routing attributes, as last passed to {@link Balancer#update}.
+     */
     Candidate<?> candidate;
 
     /**
@@ -35,13 +38,6 @@ final class InstanceRecord {
      * record of its first instance instead.
      */
     int roundRobinCounter;
-
-    /**
-     * Whether the round robin picks a random instance for the next call. Like {@link
-     * #roundRobinCounter}, this flag applies to a whole {@link PriorityLevel} (group of instances),
-     * and is stored in the record of the group's first instance.
-     */
-    boolean picksRandomlyNext;
 
     /**
      * The connection failure for which the instance is excluded from load balancing, or null if it
@@ -59,13 +55,7 @@ final class InstanceRecord {
     @Nullable Long answeredNanos;
 
     /**
-     * Whether the load balancer had no alternative when it last chose this instance, because the
-     * application's routing rules, such as sticky sessions, allowed no other.
-     */
-    boolean isPinned;
-
-    /**
-     * Whether the instance has been removed from the {@link Caller}'s list. Calls that finish
+     * Whether the instance has been removed from the {@link Balancer}'s list. Calls that finish
      * afterwards do not update this record.
      */
     boolean isGone;
@@ -84,12 +74,22 @@ final class InstanceRecord {
 
     private int slowBits;
 
-    InstanceRecord(Target target, Candidate<?> candidate, SiblingBaseline group) {
+    InstanceRecord(
+            Target target, Candidate<?> candidate, SiblingBaseline group, DoubleSupplier random) {
         this.target = target;
         this.candidate = candidate;
         this.group = group;
         this.limiter = new ConcurrencyLimiter(group);
         this.detector = new OutlierDetector(group);
+        // Applications that start together should not all call the same instance first.
+        roundRobinCounter = (int) (random.getAsDouble() * Short.MAX_VALUE);
+    }
+
+    void start(Call<?> call, long nowNanos) {
+        call.startNanos = nowNanos;
+        call.isOpen = true;
+        limiter.start(call);
+        startedCalls.increment(nowNanos);
     }
 
     void end(Call<?> call, Outcome outcome, long nowNanos) {

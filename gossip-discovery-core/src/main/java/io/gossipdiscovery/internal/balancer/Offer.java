@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.balancer;
 
 /**
- * Selects which instances a {@link Caller} passes to the application's own routing rules, such as a
- * filter by API version.
+ * Selects which instances a {@link Balancer} passes to the application's own routing rules, such as
+ * a filter by API version.
  *
  * <p>The rules are first applied to the {@link #PREFERRED} instances. If that yields no usable
  * instance, they are applied to the {@link #CONNECTABLE} instances, and finally to {@link #ALL}. As

@@ -10,12 +10,10 @@ public enum Outcome {
      * never causes a failover.
      */
     DECLINED,
-    /** The instance limits the rate of calls, as with HTTP status 429. It causes no failover. */
+    /** The call exceeds a quota, as with HTTP status 429. It causes no failover. */
     THROTTLED,
     /** The instance has answered with an error such as HTTP status 500, or the call broke off. */
     ERROR,
-    /** The instance has no capacity for the call, as with HTTP status 503. */
-    UNAVAILABLE,
     /** The caller has stopped waiting, because of a timeout or a time limiter. */
     TIMEOUT,
     /**
@@ -27,7 +25,7 @@ public enum Outcome {
     /** Returns the outcome that an HTTP status stands for. */
     public static Outcome ofHttpStatus(int status) {
         if (status >= 500) {
-            return status == 503 ? UNAVAILABLE : ERROR;
+            return ERROR;
         }
         if (status == 429) {
             return THROTTLED;
@@ -40,12 +38,7 @@ public enum Outcome {
      * moves to instances of a lower priority.
      */
     boolean isFault() {
-        return this == ERROR || this == UNAVAILABLE || this == TIMEOUT;
-    }
-
-    /** Returns whether the instance may already have more calls than it can handle. */
-    boolean suggestsOverload() {
-        return this == THROTTLED || this == UNAVAILABLE || isUnanswered();
+        return this == ERROR || this == TIMEOUT;
     }
 
     boolean isUnanswered() {

@@ -64,14 +64,14 @@ final class OutlierDetector {
      * bad calls than the other instances, exceeds this value. It remains an outlier until the score
      * falls to half of this value.
      */
-    private static final double OUTLIER_EVIDENCE = 20;
+    private static final double OUTLIER_EVIDENCE = 15;
 
     /**
      * The maximum of the score that marks an instance as an outlier. It is only slightly above the
      * threshold {@link #OUTLIER_EVIDENCE}, so that the score falls back soon after a recovery,
      * however long the instance was failing.
      */
-    private static final double MAX_EVIDENCE = 24;
+    private static final double MAX_EVIDENCE = 18;
 
     /**
      * The counts of recent calls decay exponentially towards zero. A count below this value is
@@ -84,6 +84,7 @@ final class OutlierDetector {
     private final DecayingCounter recentBadCalls = new DecayingCounter();
     private double calls;
     private double badCalls;
+    private double failedCalls;
     private double suspicion;
     private long suspicionNanos;
     private double evidence;
@@ -107,7 +108,10 @@ final class OutlierDetector {
     void add(boolean isSuccess, boolean isSlow, long nowNanos) {
         boolean isBad = !isSuccess || isSlow;
         double siblingCalls = Math.max(0, group.calls - calls);
-        double usualBadShare = (group.badCalls - badCalls + PRIOR_BAD_SHARE) / (siblingCalls + 1);
+        // A failure is compared only with failures, so that it still stands out while a shared
+        // database makes all calls slow.
+        double alike = isSuccess ? group.badCalls - badCalls : group.failedCalls - failedCalls;
+        double usualBadShare = (Math.max(0, alike) + PRIOR_BAD_SHARE) / (siblingCalls + 1);
 
         double before = suspicion(nowNanos);
         double limit = Math.max(before, isSuccess ? MAX_SUSPICION_IF_SLOW : MAX_SUSPICION);
@@ -132,7 +136,7 @@ final class OutlierDetector {
             intervalBadCalls = 0;
         }
         isOutlier = evidence > (isOutlier ? OUTLIER_EVIDENCE / 2 : OUTLIER_EVIDENCE);
-        count(isBad, nowNanos);
+        count(isSuccess, isBad, nowNanos);
     }
 
     private static double logRatio(boolean isBad, double badShare) {
@@ -145,13 +149,14 @@ final class OutlierDetector {
         return all < MIN_RECENT_CALLS ? 0 : Math.min(1, bad / all);
     }
 
-    private void count(boolean isBad, long nowNanos) {
-        double moreCalls = 1 - calls / MEMORY;
-        double moreBadCalls = (isBad ? 1 : 0) - badCalls / MEMORY;
-        calls += moreCalls;
-        badCalls += moreBadCalls;
-        group.calls += moreCalls;
-        group.badCalls += moreBadCalls;
+    private void count(boolean isSuccess, boolean isBad, long nowNanos) {
+        leaveGroup();
+        calls += 1 - calls / MEMORY;
+        badCalls += (isBad ? 1 : 0) - badCalls / MEMORY;
+        failedCalls += (isSuccess ? 0 : 1) - failedCalls / MEMORY;
+        group.calls += calls;
+        group.badCalls += badCalls;
+        group.failedCalls += failedCalls;
         recentCalls.increment(nowNanos);
         group.recentCalls.increment(nowNanos);
         if (isBad) {
@@ -160,12 +165,10 @@ final class OutlierDetector {
         }
     }
 
-    /**
-     * Subtracts this instance's call counts from the totals in its {@link SiblingBaseline}. Called
-     * when the instance is removed.
-     */
+    /** Subtracts this instance's call counts from the totals in its {@link SiblingBaseline}. */
     void leaveGroup() {
         group.calls -= calls;
-        group.badCalls = Math.max(0, group.badCalls - badCalls);
+        group.badCalls -= badCalls;
+        group.failedCalls -= failedCalls;
     }
 }

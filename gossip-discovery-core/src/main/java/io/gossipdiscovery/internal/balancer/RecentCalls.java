@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.balancer;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
@@ -12,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * service that is called once a minute is therefore judged by its last few calls, and a busy one by
  * the last half minute. Thread-safe.
  */
-final class RecentCalls {
+public final class RecentCalls {
 
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -54,6 +56,8 @@ final class RecentCalls {
      */
     private final Deque<Second> seconds = new ArrayDeque<>();
 
+    private volatile @Nullable Long usedNanos;
+
     private static final class Second {
         final long startNanos;
         long calls;
@@ -73,13 +77,23 @@ final class RecentCalls {
                 seconds.removeLast();
             }
         }
+        markInUse(nowNanos);
         latest.calls++;
         latest.failures += hasFailed ? 1 : 0;
     }
 
-    /** Returns whether a call has ended in the last 30 seconds. */
-    synchronized boolean isActive(long nowNanos) {
-        return !seconds.isEmpty() && nowNanos - seconds.getFirst().startNanos < MIN_IDLE_NANOS;
+    void markInUse(long nowNanos) {
+        usedNanos = nowNanos;
+    }
+
+    /** Returns whether a call has begun or ended in the last 30 seconds. */
+    public boolean isInUse(long nowNanos) {
+        return wasUsedWithin(MIN_IDLE_NANOS, nowNanos);
+    }
+
+    boolean wasUsedWithin(long limitNanos, long nowNanos) {
+        Long last = usedNanos;
+        return last != null && nowNanos - last < limitNanos;
     }
 
     /**
@@ -87,8 +101,12 @@ final class RecentCalls {
      * the calls must span at least {@link #FAILING_NANOS} and include at least {@link
      * #MIN_FAILURES} failures. Returns false if the service has recovered or is no longer being
      * called.
+     *
+     * <p>A call has failed if it got no instance, no connection, no answer in time, or an error
+     * such as HTTP status 500. A status such as 404 or 429 is not a failure, and each retry counts
+     * as a call.
      */
-    synchronized boolean areFailing(long nowNanos) {
+    public synchronized boolean areFailing(long nowNanos) {
         if (seconds.isEmpty() || haveRecovered()) {
             return false;
         }

@@ -11,8 +11,7 @@ import java.util.function.DoubleSupplier;
 
 /**
  * Schedules occasional trial calls to a priority level that gets no traffic because its instances
- * were failing. The trials show whether the instances have recovered. Guarded by the lock of the
- * {@code Caller} that owns this object.
+ * were failing. The trials show whether the instances have recovered. Not thread-safe.
  *
  * <p>If a trial call succeeds, the next trial follows at once and goes to the same instance. This
  * repeats until the instance counts as healthy again. A recovery is thus confirmed quickly, while

@@ -32,12 +32,14 @@ final class SiblingBaseline {
     private static final long MIN_HANGING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /**
-     * The number of recent calls to all instances of the group, and how many of them were
-     * unsuccessful or slow. Each instance's {@link OutlierDetector} updates these totals.
+     * The number of recent calls to all instances of the group, how many of them were unsuccessful
+     * or slow, and how many were unsuccessful. Each instance's {@link OutlierDetector} updates
+     * these totals.
      */
     double calls;
 
     double badCalls;
+    double failedCalls;
     final DecayingCounter recentCalls = new DecayingCounter();
     final DecayingCounter recentBadCalls = new DecayingCounter();
 
@@ -63,11 +65,6 @@ final class SiblingBaseline {
      */
     double usualLog() {
         return usualLog;
-    }
-
-    /** Returns whether a call has run for less than half the time that a typical success takes. */
-    boolean isEarly(long durationNanos) {
-        return usualNanos > 0 && 2.0 * durationNanos < Math.exp(usualLog);
     }
 
     /** Returns the duration above which an answer is slow. */

@@ -5,7 +5,7 @@ import io.gossipdiscovery.model.Instance;
 import java.util.Locale;
 
 /**
- * The address to which a call goes. A {@link Caller} recognizes instances by it, because not all
+ * The address to which a call goes. A {@link Balancer} recognizes instances by it, because not all
  * HTTP clients report an instance id.
  *
  * @param host an IP address or a host name

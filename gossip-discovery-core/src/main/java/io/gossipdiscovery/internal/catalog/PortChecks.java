@@ -1,6 +1,7 @@
 package io.gossipdiscovery.internal.catalog;
 
-import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.CheckRequest;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
@@ -64,7 +65,7 @@ public final class PortChecks {
     /** In a cluster with more nodes than this, the interval grows with their number. */
     private static final int CHECKS_PER_SECOND = 50;
 
-    private final List<Balancer> balancers = new CopyOnWriteArrayList<>();
+    private final List<NamedBalancer> balancers = new CopyOnWriteArrayList<>();
     private final Map<Key, Schedule> schedules = new HashMap<>();
     private int running;
     private boolean isIdle = true;
@@ -75,12 +76,13 @@ public final class PortChecks {
      *
      * @param service the name that it calls, such as {@code orders} or {@code orders--west}
      * @param check connects in the way that the calls do, passes the result to {@link
-     *     Caller#checked}, and returns whether the connection was accepted. It blocks
+     *     Balancer#checked}, and returns whether the connection was accepted. It blocks
      */
-    public record Balancer(String service, Caller<?> caller, Predicate<Caller.Check> check) {
+    public record NamedBalancer(
+            String service, Balancer<?> balancer, Predicate<CheckRequest> check) {
         /** Describes a load balancer that ejects nothing, and so asks for no checks. */
-        public Balancer(String service, Caller<?> caller) {
-            this(service, caller, any -> true);
+        public NamedBalancer(String service, Balancer<?> balancer) {
+            this(service, balancer, any -> true);
         }
     }
 
@@ -98,7 +100,7 @@ public final class PortChecks {
             implements Check {}
 
     /** The check that a load balancer has asked for. */
-    public record BalancerCheck(Balancer balancer, Caller.Check request, long startNanos)
+    public record BalancerCheck(NamedBalancer source, CheckRequest request, long startNanos)
             implements Check {}
 
     /**
@@ -110,7 +112,7 @@ public final class PortChecks {
     private record Key(Target target, Object owner) {
         static Key of(Check check) {
             if (check instanceof BalancerCheck it) {
-                return new Key(it.request.target(), it.balancer);
+                return new Key(it.request.target(), it.source);
             }
             InstanceCheck it = (InstanceCheck) check;
             return new Key(Target.of(it.instance), it.node);
@@ -134,7 +136,7 @@ public final class PortChecks {
     private record Due(Check check, Schedule schedule, long lateNanos, boolean isUrgent) {}
 
     /** Returns the load balancers of this node. Any thread may read and change the list. */
-    public List<Balancer> balancers() {
+    public List<NamedBalancer> balancers() {
         return balancers;
     }
 
@@ -151,13 +153,13 @@ public final class PortChecks {
                         INTERVAL_NANOS * Math.max(CHECKS_PER_SECOND, peers) / CHECKS_PER_SECOND);
         Map<Key, Due> wanted = new LinkedHashMap<>();
         Set<String> called = new HashSet<>();
-        for (Balancer balancer : balancers) {
-            boolean isCalled = balancer.caller.isCalling(nowNanos);
+        for (NamedBalancer source : balancers) {
+            boolean isCalled = source.balancer.recentCalls().isInUse(nowNanos);
             if (isCalled && !ports.isEmpty()) {
-                called.add(ServiceName.parse(balancer.service).service().toLowerCase(Locale.ROOT));
+                called.add(ServiceName.parse(source.service).service().toLowerCase(Locale.ROOT));
             }
-            for (Caller.Check it : balancer.caller.wantedChecks()) {
-                want(wanted, new BalancerCheck(balancer, it, nowNanos), isCalled, INTERVAL_NANOS);
+            for (CheckRequest it : source.balancer.wantedChecks()) {
+                want(wanted, new BalancerCheck(source, it, nowNanos), isCalled, INTERVAL_NANOS);
             }
         }
         for (List<Announcement> all : ports.values()) {

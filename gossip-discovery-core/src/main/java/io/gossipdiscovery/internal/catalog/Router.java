@@ -20,8 +20,8 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Route;
-import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.balancer.PriorityLevel;
+import io.gossipdiscovery.internal.balancer.Snapshot;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.CheckedPorts.Verdict;
 import io.gossipdiscovery.model.Holding;
@@ -314,26 +314,25 @@ public final class Router {
      * Returns a copy of a route that shows where a load balancer actually sends calls. It leaves
      * out the instances that are ejected, and reflects a failover because of failing calls.
      *
-     * @param caller the load balancer, which must have the candidates of this route
+     * @param balancer the state of the load balancer, which must have the candidates of this route
      */
-    public static Route explain(Route route, Caller<?> caller, long nowNanos) {
-        Caller.Traffic traffic = caller.traffic(nowNanos);
+    public static Route explain(Route route, Snapshot balancer) {
         Map<CatalogEntry, InstanceState> here = new LinkedHashMap<>(route.leftOut());
         Map<CatalogEntry, InstanceState> elsewhere = new LinkedHashMap<>(route.remoteLeftOut());
         List<Candidate<CatalogEntry>> called = new ArrayList<>();
         for (Candidate<CatalogEntry> it : route.candidates()) {
             Target target = Target.of(it.instance().instance());
             Map<CatalogEntry, InstanceState> states = it.site().isEmpty() ? here : elsewhere;
-            if (traffic.ejected().contains(target)) {
+            if (balancer.ejections().containsKey(target)) {
                 states.put(it.instance(), EJECTED);
             } else {
                 states.putIfAbsent(it.instance(), FAILING);
             }
-            if (traffic.called().contains(target)) {
+            if (balancer.called().contains(target)) {
                 called.add(it);
             }
         }
-        return routeOf(route.candidates(), called, here, elsewhere, traffic.failover());
+        return routeOf(route.candidates(), called, here, elsewhere, balancer.failover());
     }
 
     /** Creates a route. The maps have the states of all instances, and lose the called ones. */

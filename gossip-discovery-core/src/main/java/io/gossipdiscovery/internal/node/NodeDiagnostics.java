@@ -52,7 +52,7 @@ public final class NodeDiagnostics implements Diagnostics {
      * Adds a load balancer until the subscription is closed. The node then runs its port checks,
      * and {@link #problems} reports when most of its calls fail.
      */
-    public Subscription add(PortChecks.Balancer balancer) {
+    public Subscription add(PortChecks.NamedBalancer balancer) {
         node.view().balancers().add(balancer);
         startChecksSoon();
         return () -> node.view().balancers().remove(balancer);

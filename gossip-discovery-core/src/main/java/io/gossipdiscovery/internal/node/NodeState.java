@@ -155,7 +155,7 @@ public final class NodeState implements MemberListener {
         advance();
     }
 
-    List<PortChecks.Balancer> balancers() {
+    List<PortChecks.NamedBalancer> balancers() {
         return keeper.checks().balancers();
     }
 
@@ -209,7 +209,7 @@ public final class NodeState implements MemberListener {
     private void check(PortChecks.BalancerCheck check) {
         boolean wasAccepted = false;
         try {
-            wasAccepted = check.balancer().check().test(check.request());
+            wasAccepted = check.source().check().test(check.request());
         } finally {
             synchronized (this) {
                 keeper.checks().end(check, wasAccepted);

@@ -6,8 +6,8 @@ import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.balancer.Caller;
-import io.gossipdiscovery.internal.catalog.PortChecks.Balancer;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.catalog.PortChecks.NamedBalancer;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeProblem;
@@ -47,7 +47,7 @@ public final class ProblemTracker {
                     .thenComparing(Problem::kind)
                     .thenComparing(Problem::subject);
 
-    private final List<Balancer> balancers;
+    private final List<NamedBalancer> balancers;
     private final Map<Key, Tracked> tracked = new HashMap<>();
     private long updatedNanos;
 
@@ -75,7 +75,7 @@ public final class ProblemTracker {
      *
      * @param balancers a live view of the node's load balancers, each of which is judged separately
      */
-    public ProblemTracker(List<Balancer> balancers) {
+    public ProblemTracker(List<NamedBalancer> balancers) {
         this.balancers = balancers;
     }
 
@@ -93,7 +93,7 @@ public final class ProblemTracker {
      * Re-evaluates the cluster's state and returns the current problems. Those that affect calls
      * come first, and each group is sorted by {@link ProblemKind}. Call this about once a second.
      *
-     * @param nowNanos the current time on the clock that the registered {@link Caller}s use
+     * @param nowNanos the current time on the clock that the registered {@link Balancer}s use
      */
     public synchronized List<Problem> update(Catalog catalog, List<Member> members, long nowNanos) {
         long elapsedNanos = nowNanos - updatedNanos;
@@ -127,11 +127,11 @@ public final class ProblemTracker {
     private List<Problem> find(Catalog catalog, List<Member> members, long nowNanos) {
         List<Problem> found = new ArrayList<>();
         Set<String> active = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        for (Balancer it : balancers) {
-            if (it.caller().isFailing(nowNanos)) {
+        for (NamedBalancer it : balancers) {
+            if (it.balancer().recentCalls().areFailing(nowNanos)) {
                 found.add(failingCalls(catalog, it.service()));
             }
-            if (it.caller().isActive(nowNanos)) {
+            if (it.balancer().recentCalls().isInUse(nowNanos)) {
                 active.add(it.service());
             }
         }

@@ -39,13 +39,14 @@ class FailoverTest {
 
     private final Sites eu = new Sites(1);
     private final Router router = Router.create();
-    private final Caller<Instance> caller = Caller.create(Target::of, new Random(1)::nextDouble);
+    private final Balancer<Instance> balancer =
+            Balancer.create(Target::of, new Random(1)::nextDouble);
     private long now;
 
     private final CatalogKeeper node = new CatalogKeeper();
 
     FailoverTest() {
-        node.checks().balancers().add(new PortChecks.Balancer("orders", caller));
+        node.checks().balancers().add(new PortChecks.NamedBalancer("orders", balancer));
     }
 
     @Test
@@ -216,7 +217,7 @@ class FailoverTest {
         List<String> hosts = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             update();
-            Call<Instance> call = caller.pick(List.of(), now).orElseThrow();
+            Call<Instance> call = balancer.pick(List.of(), now).orElseThrow().start(now);
             Instance chosen = call.instance();
             now += millis.applyAsInt(chosen.host()) * MILLI;
             call.end(fails.test(chosen.host()) ? Outcome.ERROR : Outcome.SUCCESS, now);
@@ -232,9 +233,9 @@ class FailoverTest {
     /** Lets a call and its check fail for each instance of a site. */
     private void refuse(String site) {
         update();
-        for (Instance instance : caller.offer(Offer.ALL, now)) {
+        for (Instance instance : balancer.offer(Offer.ALL, now)) {
             if (instance.host().startsWith(site)) {
-                caller.start(instance, now).end(ConnectionFailure.REFUSED, now);
+                balancer.start(instance, now).end(ConnectionFailure.REFUSED, now);
             }
         }
         check(host -> host.startsWith(site));
@@ -242,22 +243,22 @@ class FailoverTest {
 
     private void check(Predicate<String> refuses) {
         for (PortChecks.Check due : node.advance(now)) {
-            Caller.Check check = ((PortChecks.BalancerCheck) due).request();
+            CheckRequest check = ((PortChecks.BalancerCheck) due).request();
             Optional<ConnectionFailure> failure =
                     Optional.of(ConnectionFailure.REFUSED)
                             .filter(it -> refuses.test(check.target().host()));
-            caller.checked(check, failure, now, now);
+            balancer.checked(check, failure, now, now);
             node.checks().end(due, failure.isEmpty());
         }
     }
 
     private void update() {
-        caller.update(route().candidates(it -> it), now);
+        balancer.update(route().candidates(it -> it), now);
     }
 
     private Route explained() {
         update();
-        return Router.explain(route(), caller, now);
+        return Router.explain(route(), balancer.snapshot(now));
     }
 
     private static double share(List<String> hosts, String prefix) {

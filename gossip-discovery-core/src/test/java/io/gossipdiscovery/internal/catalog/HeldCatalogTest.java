@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.records.RecordCodec;
@@ -184,14 +184,14 @@ class HeldCatalogTest {
 
     @Test
     void anEjectionOutlastsAChangeOfTheHolderButNotANewRegistration() {
-        Caller<Instance> caller = Caller.create(Target::of, () -> 0);
-        caller.update(candidates(holder(B, copy(DB, 1))), 0);
-        caller.start(DB, 0).end(ConnectionFailure.REFUSED, 0);
+        Balancer<Instance> balancer = Balancer.create(Target::of, () -> 0);
+        balancer.update(candidates(holder(B, copy(DB, 1))), 0);
+        balancer.start(DB, 0).end(ConnectionFailure.REFUSED, 0);
 
-        caller.update(candidates(holder(A, copy(DB, 1))), 1);
-        assertThat(caller.isEnough(List.of(DB), List.of(), 1)).isFalse();
-        caller.update(candidates(holder(A, copy(DB, 3))), 2);
-        assertThat(caller.isEnough(List.of(DB), List.of(), 2)).isTrue();
+        balancer.update(candidates(holder(A, copy(DB, 1))), 1);
+        assertThat(balancer.pickIfHealthy(List.of(DB), List.of(), 1)).isEmpty();
+        balancer.update(candidates(holder(A, copy(DB, 3))), 2);
+        assertThat(balancer.pickIfHealthy(List.of(DB), List.of(), 2)).isPresent();
     }
 
     private List<Candidate<Instance>> candidates(Member holder) {

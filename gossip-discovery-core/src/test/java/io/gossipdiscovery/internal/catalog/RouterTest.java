@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Route;
-import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -114,20 +114,20 @@ class RouterTest {
 
     @Test
     void aCallerExplainsItsEjectionsUntilANewProcessHasTheAddress() {
-        Caller<Instance> caller = Caller.create(Target::of, new Random(1)::nextDouble);
+        Balancer<Instance> balancer = Balancer.create(Target::of, new Random(1)::nextDouble);
         add("up", "up");
-        caller.update(route().candidates(it -> it), 0);
-        caller.start(cart(0), 0).end(REFUSED, 0);
-        caller.wantedChecks().forEach(it -> caller.checked(it, Optional.of(REFUSED), 0, 0));
+        balancer.update(route().candidates(it -> it), 0);
+        balancer.start(cart(0), 0).end(REFUSED, 0);
+        balancer.wantedChecks().forEach(it -> balancer.checked(it, Optional.of(REFUSED), 0, 0));
 
-        Route explained = Router.explain(route(), caller, 0);
+        Route explained = Router.explain(route(), balancer.snapshot(0));
         assertThat(explained.instances()).containsExactly(cart(1));
         assertThat(explained.leftOut().values()).containsExactly(InstanceState.EJECTED);
 
         generation++;
         set(0, "up");
-        caller.update(route().candidates(it -> it), 0);
-        assertThat(Router.explain(route(), caller, 0).instances()).hasSize(2);
+        balancer.update(route().candidates(it -> it), 0);
+        assertThat(Router.explain(route(), balancer.snapshot(0)).instances()).hasSize(2);
     }
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
@@ -40,12 +40,12 @@ class UnconfirmedInstancesTest {
     private final Map<String, Result> ports = new HashMap<>();
     private long now = Long.MAX_VALUE - 5;
     private int checks;
-    private final Caller<String> caller = Caller.create(it -> new Target(it, 1), () -> 0);
+    private final Balancer<String> balancer = Balancer.create(it -> new Target(it, 1), () -> 0);
     private boolean isCalling = true;
 
     UnconfirmedInstancesTest() {
         members.put(1, member(1, MemberStatus.ALIVE, List.of()));
-        keeper.checks().balancers().add(new PortChecks.Balancer("Orders", caller));
+        keeper.checks().balancers().add(new PortChecks.NamedBalancer("Orders", balancer));
     }
 
     @Test
@@ -492,7 +492,7 @@ class UnconfirmedInstancesTest {
         for (long left = time.dividedBy(step); left > 0; left--) {
             now += step.toNanos();
             if (isCalling) {
-                caller.foundNoInstance(now);
+                balancer.foundNoInstance(now);
             }
             List<PortChecks.Check> due;
             while (!(due = keeper.advance(now)).isEmpty()) {

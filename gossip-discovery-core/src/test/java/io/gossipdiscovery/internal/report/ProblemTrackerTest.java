@@ -11,13 +11,13 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
-import io.gossipdiscovery.internal.catalog.PortChecks.Balancer;
+import io.gossipdiscovery.internal.catalog.PortChecks.NamedBalancer;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.catalog.Sites;
 import io.gossipdiscovery.internal.swim.TestNode;
@@ -58,10 +58,11 @@ class ProblemTrackerTest {
     private static final long SECOND = 1_000_000_000L;
     private static final int LINK_NODE = 100;
 
-    private final List<Balancer> balancers = new ArrayList<>();
+    private final List<NamedBalancer> balancers = new ArrayList<>();
     private final ProblemTracker tracker = new ProblemTracker(balancers);
-    private final Caller<Instance> caller = Caller.create(Target::of, new Random(1)::nextDouble);
-    private final Subscription watch = watch("orders", caller);
+    private final Balancer<Instance> balancer =
+            Balancer.create(Target::of, new Random(1)::nextDouble);
+    private final Subscription watch = watch("orders", balancer);
     private final Router router = Router.create();
     private final Map<Integer, Member> members = new TreeMap<>();
     private final CatalogKeeper keeper = new CatalogKeeper();
@@ -76,7 +77,7 @@ class ProblemTrackerTest {
     private int changes;
 
     @ParameterizedTest
-    @EnumSource(names = {"ERROR", "UNAVAILABLE", "TIMEOUT"})
+    @EnumSource(names = {"ERROR", "TIMEOUT"})
     void instancesThatAllFailAlikeAreAProblemWithin30Seconds(Outcome outcome) {
         run(1);
         run(2);
@@ -163,7 +164,7 @@ class ProblemTrackerTest {
             Call<Instance> call = pick().orElseThrow();
             end(node, MemberStatus.DEAD);
             run(node + 1);
-            pick(); // makes the caller forget the instance
+            pick(); // makes the balancer forget the instance
             call.end(Outcome.ERROR, now);
             pass(1);
         }
@@ -419,8 +420,10 @@ class ProblemTrackerTest {
 
     private Optional<Call<Instance>> pick() {
         Route route = router.route(catalog, "orders");
-        caller.update(route.candidates(it -> it), now);
-        return caller.pick(List.of(), now);
+        balancer.update(route.candidates(it -> it), now);
+        Optional<Call<Instance>> call = balancer.pick(List.of(), now);
+        call.ifPresentOrElse(it -> it.start(now), () -> balancer.foundNoInstance(now));
+        return call;
     }
 
     private void pass(int seconds) {
@@ -484,9 +487,9 @@ class ProblemTrackerTest {
         catalog = keeper.catalog();
     }
 
-    private Subscription watch(String service, Caller<?> watched) {
-        Balancer balancer = new Balancer(service, watched);
-        balancers.add(balancer);
-        return () -> balancers.remove(balancer);
+    private Subscription watch(String service, Balancer<?> watched) {
+        NamedBalancer named = new NamedBalancer(service, watched);
+        balancers.add(named);
+        return () -> balancers.remove(named);
     }
 }

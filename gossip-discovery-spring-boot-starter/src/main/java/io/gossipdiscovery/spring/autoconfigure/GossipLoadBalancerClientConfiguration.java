@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
+import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallLog;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallReporter;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectRetry;
@@ -54,12 +54,12 @@ public final class GossipLoadBalancerClientConfiguration {
     }
 
     @Bean("gossip.serviceCaller")
-    ServiceCaller gossipServiceCaller(
+    ServiceBalancer gossipServiceBalancer(
             Environment environment,
             ApplicationRouting routing,
             GossipDiscoveryProperties properties) {
-        ServiceCaller caller =
-                new ServiceCaller(
+        ServiceBalancer caller =
+                new ServiceBalancer(
                         serviceOf(environment), routing.router(), properties.loadBalancer());
         routing.add(caller);
         return caller;
@@ -69,7 +69,7 @@ public final class GossipLoadBalancerClientConfiguration {
     InstanceLookup gossipInstanceLookup(
             NodeLifecycle node,
             ApplicationRouting routing,
-            ServiceCaller caller,
+            ServiceBalancer caller,
             ObjectProvider<RegistryMerger> merger,
             ApplicationContext context) {
         return new InstanceLookup(
@@ -98,7 +98,7 @@ public final class GossipLoadBalancerClientConfiguration {
     @Bean("gossip.callReporter")
     CallReporter gossipCallReporter(
             NodeLifecycle node,
-            ServiceCaller caller,
+            ServiceBalancer caller,
             ConnectionCheck check,
             ObjectProvider<ConnectRetry> connectRetry,
             LoadBalancerClientFactory loadBalancers) {
@@ -135,7 +135,7 @@ public final class GossipLoadBalancerClientConfiguration {
                 GossipMeters meters,
                 MeterRegistry registry,
                 DiscoveryClient client,
-                ServiceCaller caller) {
+                ServiceBalancer caller) {
             return meters.bindCalledService(registry, caller, client);
         }
     }

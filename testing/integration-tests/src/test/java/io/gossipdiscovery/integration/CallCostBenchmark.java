@@ -16,9 +16,14 @@ import org.springframework.web.client.RestClient;
 
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
 /** The time and the memory of one load-balanced call of a {@code RestClient} without a network. */
@@ -27,6 +32,7 @@ class CallCostBenchmark {
     private static final int ROUNDS = 15;
     private static final int CALLS_PER_ROUND = 10_000;
     private static final double MAX_RATIO = 1.5;
+    private static final double MAX_RATIO_TO_PLAIN = 2.2;
 
     /** The averages of one call. */
     private record Cost(double micros, double kilobytes) {
@@ -92,6 +98,49 @@ class CallCostBenchmark {
             assertThat(costs.get(1).kilobytes / costs.get(0).kilobytes).isLessThan(MAX_RATIO);
             assertThat(firstOfMany.kilobytes / firstOfFew.kilobytes).isLessThan(MAX_RATIO);
         }
+    }
+
+    /** Measures elapsed time, which includes the time that threads wait for the balancer's lock. */
+    @ParameterizedTest
+    @CsvSource({"false, 1", "false, 64", "true, 1", "true, 64"})
+    void aCallCostsLittleMoreThanWithPlainSpringCloud(boolean isReactive, int threads)
+            throws Exception {
+        String setting = "spring.cloud.discovery.reactive.enabled=" + isReactive;
+        ExecutorService pool = Executors.newFixedThreadPool(threads);
+        try (Applications first = new Applications();
+                Applications second = new Applications()) {
+            RestClient ours =
+                    client(
+                            ComparedCallers.start(first, instances(3), true, setting),
+                            HttpStatus.OK);
+            RestClient plain =
+                    client(
+                            ComparedCallers.start(second, instances(3), false, setting),
+                            HttpStatus.OK);
+            List<Double> ratios = new ArrayList<>();
+            for (int round = 0; round < ROUNDS; round++) {
+                ratios.add(elapsed(ours, pool, threads) / elapsed(plain, pool, threads));
+            }
+            Collections.sort(ratios);
+            double median = ratios.get(ROUNDS / 2);
+            System.out.printf(
+                    "reactive %s, %d threads: %.2f times plain Spring Cloud%n",
+                    isReactive, threads, median);
+
+            assertThat(median).isLessThan(MAX_RATIO_TO_PLAIN);
+        } finally {
+            pool.shutdownNow();
+        }
+    }
+
+    private static double elapsed(RestClient client, ExecutorService pool, int threads)
+            throws Exception {
+        Callable<Cost> calls = () -> measure(client, 5 * CALLS_PER_ROUND / threads);
+        long start = System.nanoTime();
+        for (Future<Cost> it : pool.invokeAll(Collections.nCopies(threads, calls))) {
+            it.get();
+        }
+        return System.nanoTime() - start;
     }
 
     /** The clients alternate, so that a busy machine slows all of them down. */

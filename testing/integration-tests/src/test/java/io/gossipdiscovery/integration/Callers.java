@@ -89,7 +89,7 @@ final class Callers implements AutoCloseable {
         void forgetEarlierCalls() {
             application
                     .getBean(ApplicationRouting.class)
-                    .caller(SERVICE)
+                    .balancer(SERVICE)
                     .ifPresent(
                             it ->
                                     it.useOther(

@@ -192,10 +192,11 @@ class FailoverByCallsTest {
     private static CallStatistics statistics(
             ConfigurableApplicationContext caller, Backend backend) {
         return caller.getBean(ApplicationRouting.class)
-                .caller(SERVICE)
+                .balancer(SERVICE)
                 .orElseThrow()
-                .caller()
-                .statistics(System.nanoTime())
+                .balancer()
+                .snapshot(System.nanoTime())
+                .statistics()
                 .get(new Target("127.0.0.1", backend.port()));
     }
 

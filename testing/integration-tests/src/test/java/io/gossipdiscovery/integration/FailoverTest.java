@@ -89,11 +89,12 @@ class FailoverTest {
         until(
                 () -> {
                     results.add(caller.succeeds("http", method, method.equals("GET") ? "" : "pay"));
-                    return routing.caller(Callers.SERVICE)
+                    return routing.balancer(Callers.SERVICE)
                             .orElseThrow()
-                            .caller()
-                            .ejection(new Target("127.0.0.1", port), System.nanoTime())
-                            .isPresent();
+                            .balancer()
+                            .snapshot(System.nanoTime())
+                            .ejections()
+                            .containsKey(new Target("127.0.0.1", port));
                 });
         return results;
     }

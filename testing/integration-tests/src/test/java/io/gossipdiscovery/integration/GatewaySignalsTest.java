@@ -82,20 +82,12 @@ class GatewaySignalsTest {
                     .join();
         }
 
+        var balancer =
+                gateway.getBean(ApplicationRouting.class).balancer("chat").orElseThrow().balancer();
         await().atMost(LIMIT)
                 .until(
-                        () ->
-                                gateway.getBean(ApplicationRouting.class)
-                                        .caller("chat")
-                                        .flatMap(
-                                                it ->
-                                                        it.caller()
-                                                                .ejection(
-                                                                        new Target(
-                                                                                "127.0.0.1",
-                                                                                refusing),
-                                                                        System.nanoTime()))
-                                        .isPresent());
+                        () -> balancer.snapshot(System.nanoTime()).ejections(),
+                        it -> it.containsKey(new Target("127.0.0.1", refusing)));
     }
 
     @Test

@@ -25,12 +25,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Cases in which a balancer that prefers quick instances loses to round robin. Plain Spring Cloud
- * and our starter get the same calls at the same time, and each has its own servers.
+ * Cases in which a balancer that prefers quick instances loses to round robin, or in which a
+ * cautious one loses its gain. Plain Spring Cloud and our starter get the same calls at the same
+ * time, and each has its own servers.
  */
 class HardCasesBenchmark {
     private static final Duration BEFORE_FAULT = Duration.ofSeconds(20);
@@ -40,29 +41,76 @@ class HardCasesBenchmark {
     private static final double LOADED_CALLS_PER_SECOND = 94;
 
     enum Case {
-        ONE_OF_THREE_HANGS_WITH_A_TIME_LIMITER(3, 4, LOADED_CALLS_PER_SECOND, Case::about100Millis),
+        ONE_OF_THREE_HANGS_WITH_A_TIME_LIMITER(
+                3, 4, LOADED_CALLS_PER_SECOND, Case::about100Millis, 1),
         ONE_OF_THREE_HANGS_WITH_A_TIMEOUT_OF_900_MS(
-                3, 4, LOADED_CALLS_PER_SECOND, Case::about100Millis),
-        ONE_OF_TWO_ANSWERS_404(2, 50, 15, random -> random.nextInt(5) == 0 ? 1500 : 20);
+                3, 4, LOADED_CALLS_PER_SECOND, Case::about100Millis, 1),
+        ONE_OF_TWO_ANSWERS_404(2, 50, 15, random -> random.nextInt(5) == 0 ? 1500 : 20, 1),
+        ONE_OF_THREE_ANSWERS_500(0.02),
+        ONE_OF_THREE_HANGS(0.02),
+        ERRORS_AND_A_SLOW_DATABASE(0.35),
+        ERRORS_AND_A_QUOTA(0.15),
+        ERRORS_AND_BURSTS(0.15);
 
         final int instances;
         final int workers;
         final double callsPerSecond;
         final ToDoubleFunction<SplittableRandom> workMillis;
 
+        /** The highest ratio to round robin's avoidable failures. */
+        final double maxRatio;
+
+        /** A case in which the healthy instances have ample room. */
+        Case(double maxRatio) {
+            this(3, 50, 20, Case::about100Millis, maxRatio);
+        }
+
         Case(
                 int instances,
                 int workers,
                 double callsPerSecond,
-                ToDoubleFunction<SplittableRandom> workMillis) {
+                ToDoubleFunction<SplittableRandom> workMillis,
+                double maxRatio) {
+            this.maxRatio = maxRatio;
             this.instances = instances;
             this.workers = workers;
             this.callsPerSecond = callsPerSecond;
             this.workMillis = workMillis;
         }
 
+        Request draw(SplittableRandom random, boolean isDuringFault) {
+            double slowness = this == ERRORS_AND_A_SLOW_DATABASE && isDuringFault ? 3 : 1;
+            return this == ERRORS_AND_A_QUOTA && random.nextInt(20) == 0
+                    ? new Request(429, 0)
+                    : new Request(200, Math.round(slowness * workMillis.applyAsDouble(random)));
+        }
+
+        /** Returns what the sick instance answers, or 0 if it hangs. */
+        int sickStatus() {
+            return switch (this) {
+                case ONE_OF_THREE_HANGS,
+                        ONE_OF_THREE_HANGS_WITH_A_TIME_LIMITER,
+                        ONE_OF_THREE_HANGS_WITH_A_TIMEOUT_OF_900_MS ->
+                        0;
+                case ONE_OF_TWO_ANSWERS_404 -> 404;
+                default -> 500;
+            };
+        }
+
         private static double about100Millis(SplittableRandom random) {
             return 100 * Math.exp(0.5 * random.nextGaussian() - 0.125);
+        }
+    }
+
+    /** How a healthy instance answers a call. */
+    record Request(int status, long millis) {
+        static Request parse(String query) {
+            String[] parts = query.split(",");
+            return new Request(Integer.parseInt(parts[0]), Long.parseLong(parts[1]));
+        }
+
+        String url() {
+            return "http://stock/?" + status + "," + millis;
         }
     }
 
@@ -73,21 +121,25 @@ class HardCasesBenchmark {
         try (Contestant plain = new Contestant(trial, false);
                 Contestant ours = new Contestant(trial, true)) {
             SplittableRandom random = new SplittableRandom(Long.getLong("bench.seed", 1));
+            int burst = trial == Case.ERRORS_AND_BURSTS ? 40 : 1;
             long start = System.nanoTime();
             for (double due = 0;
                     due < BEFORE_FAULT.plus(FAULT).toNanos();
-                    due += random.nextExponential() * 1e9 / trial.callsPerSecond) {
+                    due += random.nextExponential() * burst * 1e9 / trial.callsPerSecond) {
                 sleepUntil(start + (long) due);
-                long millis = Math.round(trial.workMillis.applyAsDouble(random));
-                for (Contestant it : List.of(plain, ours)) {
-                    it.call(millis, due >= BEFORE_FAULT.toNanos(), threads);
+                boolean isDuringFault = due >= BEFORE_FAULT.toNanos();
+                for (int i = 0; i < burst; i++) {
+                    Request request = trial.draw(random, isDuringFault);
+                    plain.call(request, isDuringFault, threads);
+                    ours.call(request, isDuringFault, threads);
                 }
             }
             System.out.printf(
-                    "%s: failed calls: ours %.1f %%, plain Spring Cloud %.1f %%%n",
+                    "%s: avoidable failures: ours %.2f %%, plain Spring Cloud %.1f %%%n",
                     trial, ours.failedPercent(), plain.failedPercent());
 
-            assertThat(ours.failedPercent()).isLessThanOrEqualTo(plain.failedPercent());
+            assertThat(ours.failedPercent())
+                    .isLessThanOrEqualTo(trial.maxRatio * plain.failedPercent());
         } finally {
             threads.shutdownNow();
         }
@@ -105,7 +157,7 @@ class HardCasesBenchmark {
         private final List<HttpServer> servers = new ArrayList<>();
         private final List<ExecutorService> pools = new ArrayList<>();
         private final List<CompletableFuture<Boolean>> measured = new ArrayList<>();
-        private final LongPredicate client;
+        private final Predicate<Request> client;
         private volatile boolean hasFault;
 
         Contestant(Case trial, boolean isOurs) throws IOException {
@@ -120,10 +172,13 @@ class HardCasesBenchmark {
                     trial == Case.ONE_OF_THREE_HANGS_WITH_A_TIME_LIMITER
                             ? withTimeLimiter(caller)
                             : withTimeout(
-                                    caller, trial == Case.ONE_OF_TWO_ANSWERS_404 ? 5000 : 900);
+                                    caller,
+                                    trial == Case.ONE_OF_THREE_HANGS_WITH_A_TIMEOUT_OF_900_MS
+                                            ? 900
+                                            : 5000);
             SplittableRandom random = new SplittableRandom(0);
             for (int i = 0; i < 30; i++) { // loads the classes
-                succeeds(Math.round(trial.workMillis.applyAsDouble(random)));
+                succeeds(trial.draw(random, false));
             }
         }
 
@@ -137,10 +192,10 @@ class HardCasesBenchmark {
                     "/",
                     exchange -> {
                         if (!isSick || !hasFault) {
-                            long millis = Long.parseLong(exchange.getRequestURI().getQuery());
-                            workers.execute(() -> answer(exchange, 200, millis));
-                        } else if (trial == Case.ONE_OF_TWO_ANSWERS_404) {
-                            answer(exchange, 404, 0);
+                            Request asked = Request.parse(exchange.getRequestURI().getQuery());
+                            workers.execute(() -> answer(exchange, asked.status, asked.millis));
+                        } else if (trial.sickStatus() != 0) {
+                            answer(exchange, trial.sickStatus(), 0);
                         }
                     });
             server.start();
@@ -159,11 +214,11 @@ class HardCasesBenchmark {
         }
 
         /** Cancels the call, as Resilience4j's time limiter does. */
-        private static LongPredicate withTimeLimiter(ConfigurableApplicationContext caller) {
+        private static Predicate<Request> withTimeLimiter(ConfigurableApplicationContext caller) {
             WebClient client = caller.getBean(WebClient.Builder.class).build();
-            return millis ->
+            return request ->
                     client.get()
-                                    .uri("http://stock/?" + millis)
+                                    .uri(request.url())
                                     .retrieve()
                                     .toBodilessEntity()
                                     .timeout(Duration.ofSeconds(2))
@@ -171,33 +226,33 @@ class HardCasesBenchmark {
                             != null;
         }
 
-        private static LongPredicate withTimeout(
+        private static Predicate<Request> withTimeout(
                 ConfigurableApplicationContext caller, int timeoutMillis) {
             SimpleClientHttpRequestFactory library = new SimpleClientHttpRequestFactory();
             library.setReadTimeout(timeoutMillis);
             RestClient client =
                     caller.getBean(RestClient.Builder.class).requestFactory(library).build();
-            return millis ->
+            return request ->
                     client.get()
-                            .uri("http://stock/?" + millis)
+                            .uri(request.url())
                             .retrieve()
                             .toBodilessEntity()
                             .getStatusCode()
                             .is2xxSuccessful();
         }
 
-        void call(long millis, boolean isDuringFault, ExecutorService threads) {
+        void call(Request request, boolean isDuringFault, ExecutorService threads) {
             hasFault = isDuringFault;
             CompletableFuture<Boolean> call =
-                    CompletableFuture.supplyAsync(() -> succeeds(millis), threads);
-            if (isDuringFault) {
+                    CompletableFuture.supplyAsync(() -> succeeds(request), threads);
+            if (isDuringFault && request.status == 200) {
                 measured.add(call);
             }
         }
 
-        private boolean succeeds(long millis) {
+        private boolean succeeds(Request request) {
             try {
-                return client.test(millis);
+                return client.test(request);
             } catch (RuntimeException e) {
                 return false;
             }

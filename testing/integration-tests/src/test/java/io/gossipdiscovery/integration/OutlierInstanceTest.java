@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.integration.Callers.Caller;
-import io.gossipdiscovery.internal.balancer.Offer;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -136,14 +135,11 @@ class OutlierInstanceTest {
         var balancer =
                 caller.application()
                         .getBean(ApplicationRouting.class)
-                        .caller(SERVICE)
+                        .balancer(SERVICE)
                         .orElseThrow()
-                        .caller();
+                        .balancer();
         long now = System.nanoTime();
-        return Stream.generate(
-                        () ->
-                                balancer.choose(balancer.offer(Offer.ALL, now), List.of(), now)
-                                        .orElseThrow())
+        return Stream.generate(() -> balancer.pick(List.of(), now).orElseThrow().instance())
                 .limit(2)
                 .noneMatch(it -> it.getPort() == backend.port());
     }

@@ -362,8 +362,9 @@ class RetryTest {
     private static boolean isEjected(Caller caller, Instance instance) {
         return caller.application()
                 .getBean(ApplicationRouting.class)
-                .caller(SERVICE)
-                .flatMap(it -> it.caller().ejection(Target.of(instance), System.nanoTime()))
+                .balancer(SERVICE)
+                .map(it -> it.balancer().snapshot(System.nanoTime()).ejections())
+                .filter(it -> it.containsKey(Target.of(instance)))
                 .isPresent();
     }
 

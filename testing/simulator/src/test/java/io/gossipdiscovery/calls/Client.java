@@ -2,8 +2,9 @@ package io.gossipdiscovery.calls;
 
 import io.gossipdiscovery.calls.Rule.Wish;
 import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.CheckRequest;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Offer;
 import io.gossipdiscovery.internal.balancer.Outcome;
@@ -103,7 +104,7 @@ interface Client {
         private final Rule rule;
         private final int zone;
         private final Timeline timeline;
-        private final Caller<Endpoint> caller;
+        private final Balancer<Endpoint> balancer;
         private final CatalogKeeper node = new CatalogKeeper();
 
         Production(Registry registry, Rule rule, int zone, Dice dice, Timeline timeline) {
@@ -111,8 +112,8 @@ interface Client {
             this.rule = rule;
             this.zone = zone;
             this.timeline = timeline;
-            caller = Caller.create(Endpoint::target, dice::fraction);
-            node.checks().balancers().add(new PortChecks.Balancer("orders", caller));
+            balancer = Balancer.create(Endpoint::target, dice::fraction);
+            node.checks().balancers().add(new PortChecks.NamedBalancer("orders", balancer));
         }
 
         @Override
@@ -121,7 +122,7 @@ interface Client {
                     route.candidates(it -> registry.endpointOf(it).copy()).stream()
                             .map(this::describe)
                             .toList();
-            caller.update(candidates, timeline.nanos());
+            balancer.update(candidates, timeline.nanos());
         }
 
         private Candidate<Endpoint> describe(Candidate<Endpoint> candidate) {
@@ -133,24 +134,18 @@ interface Client {
 
         @Override
         public Optional<Attempt> start(Wish wish, List<Target> tried) {
-            return caller.choose(applyRule(wish, tried), tried, timeline.nanos())
-                    .map(chosen -> attemptOf(caller.start(chosen, timeline.nanos())));
+            long now = timeline.nanos();
+            List<Endpoint> preferred = rule.apply(balancer.offer(Offer.PREFERRED, now), wish);
+            return balancer.pickIfHealthy(preferred, tried, now)
+                    .or(() -> pick(Offer.CONNECTABLE, wish, tried))
+                    .or(() -> balancer.pick(preferred, tried, now))
+                    .or(() -> pick(Offer.ALL, wish, tried))
+                    .map(call -> attemptOf(call.start(now)));
         }
 
-        private List<Endpoint> applyRule(Wish wish, List<Target> tried) {
-            List<List<Endpoint>> results = new ArrayList<>();
-            for (Offer offer : Offer.values()) {
-                List<Endpoint> left = rule.apply(caller.offer(offer, timeline.nanos()), wish);
-                if (caller.isEnough(left, tried, timeline.nanos())) {
-                    return left;
-                }
-                results.add(left);
-            }
-            return List.of(Offer.CONNECTABLE, Offer.PREFERRED, Offer.ALL).stream()
-                    .map(offer -> results.get(offer.ordinal()))
-                    .filter(left -> !left.isEmpty())
-                    .findFirst()
-                    .orElse(List.of());
+        private Optional<Call<Endpoint>> pick(Offer offer, Wish wish, List<Target> tried) {
+            long now = timeline.nanos();
+            return balancer.pick(rule.apply(balancer.offer(offer, now), wish), tried, now);
         }
 
         private Attempt attemptOf(Call<Endpoint> call) {
@@ -164,12 +159,12 @@ interface Client {
         public List<Check> startChecks() {
             List<Check> checks = new ArrayList<>();
             for (PortChecks.Check due : node.advance(timeline.nanos())) {
-                Caller.Check request = ((PortChecks.BalancerCheck) due).request();
+                CheckRequest request = ((PortChecks.BalancerCheck) due).request();
                 checks.add(
                         new Check(
                                 request.target(),
                                 result -> {
-                                    caller.checked(
+                                    balancer.checked(
                                             request, result, due.startNanos(), timeline.nanos());
                                     node.checks().end(due, result.isEmpty());
                                 }));

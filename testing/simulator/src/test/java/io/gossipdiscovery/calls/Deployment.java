@@ -24,8 +24,16 @@ record Deployment(long seed, Layout layout, Clients clients, Trouble trouble) {
      */
     record Layout(int local, int zones, List<Standby> standbys, int unlisted) {}
 
-    /** Another site. If it has an ingress, callers see that in place of its instances. */
-    record Standby(int instances, boolean hasIngress) {}
+    /**
+     * Another site. If it has an ingress, callers see that in place of its instances.
+     *
+     * @param hasRoute false if the ingress lacks a route for the service, and answers with 404
+     */
+    record Standby(int instances, boolean hasIngress, boolean hasRoute) {
+        Standby(int instances, boolean hasIngress) {
+            this(instances, hasIngress, true);
+        }
+    }
 
     /**
      * The calling applications.

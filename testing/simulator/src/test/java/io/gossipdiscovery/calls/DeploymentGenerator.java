@@ -52,6 +52,28 @@ final class DeploymentGenerator {
                         local, Victims.FIRST_STANDBY, Symptom.ANSWERS_502, 1, SECONDS, SECONDS));
     }
 
+    /**
+     * Draws a deployment whose local instances fail some of their calls. This is the first
+     * failover, so nobody has noticed that the standby's ingress lacks the route.
+     */
+    static Deployment withUnroutedStandby(long seed) {
+        DeploymentGenerator generator = new DeploymentGenerator(seed);
+        Dice dice = generator.dice;
+        int local = dice.whole(1, 4);
+        double seconds = dice.chance(0.5) ? SECONDS : dice.logUniform(2, 60);
+        return new Deployment(
+                seed,
+                new Layout(local, 1, List.of(new Standby(local, true, false)), 0),
+                generator.drawClients(2, generator.drawRetries(), Rule.NONE),
+                new Trouble(
+                        0,
+                        Victims.LOCAL_SITE,
+                        Symptom.ANSWERS_502,
+                        dice.uniform(0.3, 1),
+                        seconds,
+                        SECONDS));
+    }
+
     private Layout drawLayout() {
         int local = dice.whole(1, 8);
         int zones = dice.chance(0.3) ? Math.min(local, dice.whole(2, 3)) : 1;

@@ -192,10 +192,8 @@ final class DeploymentRun {
 
     private void ended(Request request, List<Target> tried, Endpoint endpoint, Outcome outcome) {
         startChecks(request.from);
-        boolean isRetried =
-                outcome == Outcome.ERROR
-                        || outcome == Outcome.UNAVAILABLE
-                        || outcome == Outcome.TIMEOUT;
+        boolean isRetried = outcome == Outcome.ERROR || outcome == Outcome.TIMEOUT;
+
         if (isRetried && tried.isEmpty() && clients.retries() != Retries.NONE) {
             attempt(request, List.of(endpoint.target()));
             return;
@@ -285,6 +283,10 @@ final class DeploymentRun {
                 case ANSWERS_503 -> new Response(Outcome.ofHttpStatus(503), atOnce);
                 case HANGS, REFUSES, SILENT -> timeout;
             };
+        }
+        if (!endpoint.isLocal()
+                && !deployment.layout().standbys().get(endpoint.site() - 1).hasRoute()) {
+            return new Response(Outcome.ofHttpStatus(404), atOnce);
         }
         Workers own = workers.get(endpoint.target());
         double end = own.nextStart(timeline.now()) + request.work;

@@ -76,6 +76,19 @@ class GeneratedDeploymentsTest {
     }
 
     @Test
+    void aStandbyThatAnswers404DoesNotMakeAnIncidentMuchWorse() {
+        Results<Deployment> unrouted =
+                Results.of(
+                        Results.seeds().limit(50),
+                        DeploymentGenerator::withUnroutedStandby,
+                        it -> DeploymentRun.compare(it, 0));
+
+        Results.printRow(
+                "standby answers 404: worst excess, points", unrouted.max(Comparison::excess));
+        assertThat(unrouted.describe(it -> it.excess() > 20)).isEmpty();
+    }
+
+    @Test
     void callsLeaveAStandbySiteThatAnswers502WithinTenSeconds() {
         Results<Deployment> broken =
                 Results.of(

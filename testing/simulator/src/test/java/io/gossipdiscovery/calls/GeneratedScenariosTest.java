@@ -1,9 +1,14 @@
 package io.gossipdiscovery.calls;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Compares the choice among equal instances with round robin. {@code -Dsim.calls=1-600} selects
@@ -11,6 +16,8 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class GeneratedScenariosTest {
+    private static final int COMBINATIONS = Integer.getInteger("sim.combinations", 300);
+
     @Test
     void theCallerIsRarelyWorseThanRoundRobinAndAccusesOnlyWithEvidence() {
         Results<Scenario> results =
@@ -18,12 +25,17 @@ class GeneratedScenariosTest {
         double accusingPercent =
                 results.where(Scenario::isHealthy)
                         .average(it -> 100.0 * it.ours().accusingRuns / it.ours().runs);
+        double accusingAlikePercent =
+                results.where(Scenario::failsAlikeEverywhere)
+                        .average(it -> 100.0 * it.ours().accusingRuns / it.ours().runs);
         double namedPercent =
                 results.where(Scenario::hasOneBrokenInstance)
                         .average(it -> 100.0 * it.ours().namingRuns / it.ours().runs);
 
         results.print();
         Results.printRow("healthy runs with an accusation, %", accusingPercent);
+        Results.printRow(
+                "all instances fail alike: runs with an accusation, %", accusingAlikePercent);
         Results.printRow("lastingly broken instances that are named, %", namedPercent);
 
         assertSoftly(
@@ -32,7 +44,39 @@ class GeneratedScenariosTest {
                     softly.assertThat(results.max(Comparison::excess)).isLessThanOrEqualTo(20);
                     softly.assertThat(results.failureRatio()).isLessThanOrEqualTo(0.75);
                     softly.assertThat(accusingPercent).isLessThanOrEqualTo(4);
+                    softly.assertThat(accusingAlikePercent).isLessThanOrEqualTo(4);
                     softly.assertThat(namedPercent).isGreaterThanOrEqualTo(90);
                 });
+    }
+
+    @Test
+    void aConditionOfAllInstancesDoesNotMakeTheBalancerUnsafe() {
+        Results<Scenario> results =
+                Results.of(
+                        Results.seeds().limit(COMBINATIONS),
+                        ScenarioGenerator::combination,
+                        ScenarioRun::compare);
+
+        results.print();
+        assertThat(results.clearlyWorsePercent()).isLessThanOrEqualTo(2);
+        assertThat(results.describe(it -> it.excess() > 20)).isEmpty();
+    }
+
+    @Test
+    void withAmpleRoomTheBalancerKeepsItsGainUnderEachCondition() {
+        Map<String, Double> ratios =
+                Results.seeds()
+                        .limit(COMBINATIONS)
+                        .mapToObj(ScenarioGenerator::combinationWithAmpleRoom)
+                        .collect(
+                                Collectors.groupingBy(
+                                        it -> it.condition().getClass().getSimpleName(),
+                                        TreeMap::new,
+                                        Collectors.averagingDouble(ScenarioRun::avoidableRatio)));
+
+        ratios.forEach(
+                (it, ratio) ->
+                        Results.printRow(it + ": avoidable failures, ratio to round robin", ratio));
+        assertThat(ratios.values()).isNotEmpty().allMatch(it -> it <= 0.25);
     }
 }

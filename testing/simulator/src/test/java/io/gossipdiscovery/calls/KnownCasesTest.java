@@ -42,6 +42,33 @@ class KnownCasesTest {
         assertThat(quiet.ratio()).isLessThanOrEqualTo(quietLimit);
     }
 
+    /** Each condition, and the highest ratio to round robin's avoidable failures. */
+    static List<Arguments> conditions() {
+        return List.of(
+                Arguments.of(new Condition.SlowDatabase(3, 60, Scenario.FOR_EVER), 0.15),
+                Arguments.of(new Condition.SlowDatabase(10, 60, Scenario.FOR_EVER), 0.15),
+                Arguments.of(new Condition.Rejections(429, 0.05, 0), 0.05),
+                Arguments.of(new Condition.Rejections(503, 0.05, 60), 0.05),
+                Arguments.of(new Condition.Timeouts(0.03, 60), 0.1),
+                Arguments.of(new Condition.LongRequests(0.01, 500), 0.1),
+                Arguments.of(new Condition.Bursts(40), 0.1));
+    }
+
+    @ParameterizedTest
+    @MethodSource("conditions")
+    void aBrokenInstanceIsAlsoAvoidedWhileAllInstancesAreAffected(
+            Condition condition, double limit) {
+        Traffic traffic = Traffic.of(1, 20, Work.of(0.1), 5 * condition.maxSlowness());
+        Incident incident = Incident.ofOne(new Fault.WrongStatus(500, 1), 60);
+
+        double ratio =
+                ScenarioRun.avoidableRatio(
+                        new Scenario(1, Service.of(3, 50), traffic, incident, condition, 240));
+
+        Results.printRow(condition.toString(), ratio);
+        assertThat(ratio).isLessThanOrEqualTo(limit);
+    }
+
     /** The two healthy instances cannot take all calls, and must not be overloaded with them. */
     @ParameterizedTest
     @CsvSource({"0.75, 2", "0.75, 1", "0.8, 0.9", "0.8, 0.5"})

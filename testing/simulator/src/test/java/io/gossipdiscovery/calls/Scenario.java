@@ -11,8 +11,29 @@ import java.util.Optional;
  * @param seed decides the requests of each run
  * @param seconds the length of a run
  */
-record Scenario(long seed, Service service, Traffic traffic, Incident incident, double seconds) {
+record Scenario(
+        long seed,
+        Service service,
+        Traffic traffic,
+        Incident incident,
+        Condition condition,
+        double seconds) {
     static final double FOR_EVER = Double.POSITIVE_INFINITY;
+
+    Scenario(long seed, Service service, Traffic traffic, Incident incident, double seconds) {
+        this(seed, service, traffic, incident, Condition.NONE, seconds);
+    }
+
+    /** Returns the same scenario with healthy instances, in which only unavoidable calls fail. */
+    Scenario withoutFault() {
+        return new Scenario(
+                seed,
+                service,
+                traffic,
+                Incident.ofOne(Fault.NONE, incident.from),
+                condition,
+                seconds);
+    }
 
     /**
      * The instances.
@@ -134,16 +155,22 @@ record Scenario(long seed, Service service, Traffic traffic, Incident incident, 
         int keys = service.cache.map(Cache::keys).orElse(1);
         double now = 0;
         while (now < seconds) {
-            requests.add(
-                    new Request(
-                            now,
-                            dice.whole(0, traffic.callers - 1),
-                            traffic.work.draw(dice),
-                            traffic.background.drawStatus(dice),
-                            dice.whole(0, keys - 1),
-                            !dice.chance(traffic.unreportedShare),
-                            dice.fraction()));
-            now += dice.gap(traffic.rate * (incident.isActive(now) ? incident.spike : 1));
+            int caller = dice.whole(0, traffic.callers - 1);
+            for (int i = 0; i < condition.burstSize(); i++) {
+                requests.add(
+                        new Request(
+                                now,
+                                caller,
+                                traffic.work.draw(dice),
+                                traffic.background.drawStatus(dice),
+                                dice.whole(0, keys - 1),
+                                !dice.chance(traffic.unreportedShare),
+                                dice.fraction()));
+            }
+            now +=
+                    condition.burstSize()
+                            * dice.gap(
+                                    traffic.rate * (incident.isActive(now) ? incident.spike : 1));
         }
         return requests;
     }
@@ -154,6 +181,10 @@ record Scenario(long seed, Service service, Traffic traffic, Incident incident, 
 
     boolean isHealthy() {
         return incident.fault instanceof Fault.None && incident.spike == 1;
+    }
+
+    boolean failsAlikeEverywhere() {
+        return incident.fault instanceof Fault.WrongStatus && incident.sick == service.instances;
     }
 
     /** Returns whether exactly one instance visibly fails all its calls, and never recovers. */

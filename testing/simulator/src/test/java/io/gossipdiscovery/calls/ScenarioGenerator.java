@@ -84,10 +84,76 @@ final class ScenarioGenerator {
     }
 
     static Scenario generate(long seed) {
-        return new ScenarioGenerator(seed).draw();
+        ScenarioGenerator generator = new ScenarioGenerator(seed);
+        Scenario healthy = generator.drawHealthy();
+        return generator.withIncident(healthy.service(), healthy.traffic());
     }
 
-    private Scenario draw() {
+    /**
+     * Draws one broken instance together with a {@link Condition}. The other instances may or may
+     * not have the capacity for its calls.
+     */
+    static Scenario combination(long seed) {
+        return new ScenarioGenerator(seed).drawCombination();
+    }
+
+    /** Draws a combination in which the healthy instances could take all calls with ease. */
+    static Scenario combinationWithAmpleRoom(long seed) {
+        Scenario drawn = combination(seed);
+        double slowness = drawn.condition().maxSlowness();
+        Service service = drawn.service();
+        int workers = (int) (4 * slowness * service.workers()) + drawn.condition().burstSize();
+        return new Scenario(
+                seed,
+                new Service(
+                        service.instances(),
+                        workers,
+                        UNLIMITED,
+                        UNLIMITED,
+                        service.dropsAbandonedWork(),
+                        service.cache()),
+                drawn.traffic().withTimeout(slowness * drawn.traffic().timeout()),
+                drawn.incident(),
+                drawn.condition(),
+                drawn.seconds());
+    }
+
+    private Scenario drawCombination() {
+        Scenario healthy = drawHealthy();
+        double from = Math.rint(dice.uniform(40, 80));
+        double seconds = from + Math.max(120, Math.min(600, 10_000 / healthy.traffic().rate()));
+        Fault fault =
+                dice.chance(0.25)
+                        ? new Fault.Hang()
+                        : new Fault.WrongStatus(dice.oneOf(List.of(500, 500, 503, 404)), 1);
+        return new Scenario(
+                seed,
+                healthy.service(),
+                healthy.traffic(),
+                Incident.ofOne(fault, from),
+                drawCondition(from),
+                seconds);
+    }
+
+    /** A condition begins together with the fault, or up to 40 seconds before or after it. */
+    private Condition drawCondition(double faultFrom) {
+        double from = faultFrom + (dice.chance(0.5) ? 0 : dice.uniform(-40, 40));
+        double to = dice.chance(0.7) ? FOR_EVER : from + dice.uniform(10, 90);
+        return switch (dice.whole(1, 7)) {
+            case 1, 2 -> new Condition.SlowDatabase(dice.logUniform(1.5, 6), from, to);
+            case 3 -> new Condition.Rejections(429, dice.logUniform(0.01, 0.2), from);
+            case 4 ->
+                    new Condition.Rejections(
+                            dice.oneOf(List.of(500, 503)), dice.logUniform(0.01, 0.2), from);
+            case 5 -> new Condition.Timeouts(dice.logUniform(0.005, 0.05), from);
+            case 6 ->
+                    new Condition.LongRequests(
+                            dice.logUniform(0.003, 0.03), dice.logUniform(100, 1000));
+            default -> new Condition.Bursts((int) dice.logUniform(5, 60));
+        };
+    }
+
+    private Scenario drawHealthy() {
         double load = dice.uniform(0.1, 0.95);
         for (int attempt = 1; ; attempt++) {
             if (attempt % 200 == 0) {
@@ -95,7 +161,7 @@ final class ScenarioGenerator {
             }
             Optional<Scenario> healthy = drawHealthy(load);
             if (healthy.isPresent()) {
-                return withIncident(healthy.get().service(), healthy.get().traffic());
+                return healthy.get();
             }
         }
     }
@@ -172,7 +238,7 @@ final class ScenarioGenerator {
             Scenario healthy =
                     new Scenario(seed, service, limited, Incident.ofOne(Fault.NONE, 0), seconds);
             Tally tally = new Tally();
-            new ScenarioRun(healthy, 0, Balancer.RoundRobin::new, tally).run();
+            new ScenarioRun(healthy, 0, Policy.RoundRobin::new, tally).run();
             if (tally.failedPercent() <= allowedPercent) {
                 return Optional.of(healthy);
             }

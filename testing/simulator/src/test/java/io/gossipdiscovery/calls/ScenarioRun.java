@@ -16,12 +16,12 @@ final class ScenarioRun {
     private final List<Request> requests;
     private final Timeline timeline = new Timeline();
     private final List<Server> servers = new ArrayList<>();
-    private final List<Balancer> balancers = new ArrayList<>();
+    private final List<Policy> balancers = new ArrayList<>();
     private final List<Target> accusedBefore = new ArrayList<>();
     private int processes;
 
     /** Runs with the same number have the same requests, whatever the balancer is. */
-    ScenarioRun(Scenario scenario, int number, Balancer.Factory factory, Tally tally) {
+    ScenarioRun(Scenario scenario, int number, Policy.Factory factory, Tally tally) {
         this.scenario = scenario;
         this.tally = tally;
         Dice dice = Dice.ofRun(scenario.seed(), number);
@@ -39,8 +39,19 @@ final class ScenarioRun {
     static Comparison compare(Scenario scenario) {
         return Comparison.of(
                 scenario.measuredCalls(),
-                (run, it) -> new ScenarioRun(scenario, run, Balancer.Production::new, it).run(),
-                (run, it) -> new ScenarioRun(scenario, run, Balancer.RoundRobin::new, it).run());
+                (run, it) -> new ScenarioRun(scenario, run, Policy.Production::new, it).run(),
+                (run, it) -> new ScenarioRun(scenario, run, Policy.RoundRobin::new, it).run());
+    }
+
+    /** Returns our failures as a ratio to round robin's, without those that need no fault. */
+    static double avoidableRatio(Scenario scenario) {
+        Comparison result = compare(scenario);
+        Tally healthy = new Tally();
+        for (int run = 1; run <= result.ours().runs; run++) {
+            new ScenarioRun(scenario.withoutFault(), run, Policy.RoundRobin::new, healthy).run();
+        }
+        return (result.ours().failedPercent() - healthy.failedPercent())
+                / (result.control().failedPercent() - healthy.failedPercent());
     }
 
     void run() {
@@ -90,7 +101,7 @@ final class ScenarioRun {
     }
 
     private void call(Request request) {
-        Balancer.Choice choice = balancers.get(request.caller()).choose();
+        Policy.Choice choice = balancers.get(request.caller()).choose();
         Answer answer = choice.server().answer(request);
         double deadline = request.time() + scenario.traffic().timeout();
         boolean isLate = answer.time() > deadline;

@@ -93,6 +93,17 @@ final class Server {
         if (fault instanceof Fault.Hang) {
             return Answer.NEVER;
         }
+        Condition condition = scenario.condition();
+        if (condition instanceof Condition.Rejections it
+                && now >= it.from()
+                && request.luck() < it.share()) {
+            return new Answer(it.status(), now + AT_ONCE, false);
+        }
+        if (condition instanceof Condition.Timeouts it
+                && now >= it.from()
+                && request.luck() < it.share()) {
+            return Answer.NEVER;
+        }
         if (fault instanceof Fault.LostCache && !hasLostCache) {
             Arrays.fill(cachedUntil, 0);
             hasLostCache = true;
@@ -110,7 +121,8 @@ final class Server {
         if (isQueueFull(now)) {
             return new Answer(503, awake + AT_ONCE, false);
         }
-        return work(request, awake, fault instanceof Fault.Slow slow ? slow.factor() : 1);
+        double slowness = fault instanceof Fault.Slow slow ? slow.factor() : 1;
+        return work(request, awake, slowness * condition.slowness(request));
     }
 
     /** Returns the end of the current pause, or the current time between two pauses. */

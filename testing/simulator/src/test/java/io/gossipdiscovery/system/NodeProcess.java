@@ -155,7 +155,7 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
         }
     }
 
-    List<PortChecks.Balancer> balancers() {
+    List<PortChecks.NamedBalancer> balancers() {
         return keeper.checks().balancers();
     }
 
@@ -186,8 +186,8 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
                     it.request().target().host(),
                     TcpProbe.USUAL_TIMEOUT,
                     result -> {
-                        it.balancer()
-                                .caller()
+                        it.source()
+                                .balancer()
                                 .checked(
                                         it.request(),
                                         SimCaller.failureOf(result),

@@ -3,8 +3,8 @@ package io.gossipdiscovery.system;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
@@ -26,22 +26,23 @@ final class SimCaller {
 
     private final World world;
     private final ProblemTracker tracker;
-    private final Map<String, Caller<CatalogEntry>> callers = new LinkedHashMap<>();
+    private final Map<String, Balancer<CatalogEntry>> balancers = new LinkedHashMap<>();
 
     SimCaller(NodeProcess process, List<String> services) {
         this.process = process;
         world = process.world;
         tracker = new ProblemTracker(process.balancers());
         for (String service : services) {
-            Caller<CatalogEntry> caller =
-                    Caller.create(it -> Target.of(it.instance()), world.random.split()::nextDouble);
-            callers.put(service, caller);
-            process.balancers().add(new PortChecks.Balancer(service, caller));
+            Balancer<CatalogEntry> balancer =
+                    Balancer.create(
+                            it -> Target.of(it.instance()), world.random.split()::nextDouble);
+            balancers.put(service, balancer);
+            process.balancers().add(new PortChecks.NamedBalancer(service, balancer));
         }
     }
 
     Set<String> services() {
-        return callers.keySet();
+        return balancers.keySet();
     }
 
     Route route(String service) {
@@ -55,18 +56,19 @@ final class SimCaller {
 
     /** Makes a call. Returns the program whose port has accepted it, or empty if none has. */
     Optional<Program> call(String service) {
-        Caller<CatalogEntry> caller = Objects.requireNonNull(callers.get(service));
+        Balancer<CatalogEntry> balancer = Objects.requireNonNull(balancers.get(service));
         Route route = route(service);
-        caller.update(route.candidates(), process.nanoTime());
+        balancer.update(route.candidates(), process.nanoTime());
         List<Target> tried = new ArrayList<>();
-        Optional<Program> reached = attempt(caller, tried);
-        return reached.isPresent() || tried.isEmpty() ? reached : attempt(caller, tried);
+        Optional<Program> reached = attempt(balancer, tried);
+        return reached.isPresent() || tried.isEmpty() ? reached : attempt(balancer, tried);
     }
 
-    private Optional<Program> attempt(Caller<CatalogEntry> caller, List<Target> tried) {
+    private Optional<Program> attempt(Balancer<CatalogEntry> balancer, List<Target> tried) {
         long now = process.nanoTime();
-        Call<CatalogEntry> call = caller.pick(tried, now).orElse(null);
+        Call<CatalogEntry> call = balancer.pick(tried, now).map(it -> it.start(now)).orElse(null);
         if (call == null) {
+            balancer.foundNoInstance(now);
             return Optional.empty();
         }
         Program program = world.program(call.instance().instance().host());

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.grpc.internal;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.internal.node.RunningNode;
@@ -27,22 +27,22 @@ import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The gRPC load balancing policy that lets a {@link Caller} choose the server for each call.
+ * The gRPC load balancing policy that lets a {@link Balancer} choose the server for each call.
  *
  * <p>gRPC still manages the connections: each server has its own {@code round_robin} child policy,
  * which connects, reconnects and checks health as usual. Only servers that are ready are passed to
- * the {@link Caller}. Everything except picking runs in the channel's synchronization context,
+ * the {@link Balancer}. Everything except picking runs in the channel's synchronization context,
  * which guards the fields.
  */
 final class GossipPolicy extends LoadBalancer {
     private final Helper helper;
-    private final Caller<Server> unaryCalls = newCaller();
+    private final Balancer<Server> unaryCalls = newBalancer();
 
     /**
      * Balances streaming calls separately from unary calls, because the duration of a stream says
      * nothing about a server's speed.
      */
-    private final Caller<Server> streams = newCaller();
+    private final Balancer<Server> streams = newBalancer();
 
     private Map<EquivalentAddressGroup, Server> servers = Map.of();
     private List<Candidate<Server>> candidates = List.of();
@@ -57,8 +57,8 @@ final class GossipPolicy extends LoadBalancer {
         this.helper = helper;
     }
 
-    private static Caller<Server> newCaller() {
-        return new Caller<>(
+    private static Balancer<Server> newBalancer() {
+        return new Balancer<>(
                 server -> server.target,
                 () -> ThreadLocalRandom.current().nextDouble(),
                 Duration.ZERO,
@@ -110,8 +110,10 @@ final class GossipPolicy extends LoadBalancer {
             watches.forEach(Subscription::close);
             watches =
                     List.of(
-                            running.diagnostics().add(new PortChecks.Balancer(service, unaryCalls)),
-                            running.diagnostics().add(new PortChecks.Balancer(service, streams)));
+                            running.diagnostics()
+                                    .add(new PortChecks.NamedBalancer(service, unaryCalls)),
+                            running.diagnostics()
+                                    .add(new PortChecks.NamedBalancer(service, streams)));
         }
     }
 

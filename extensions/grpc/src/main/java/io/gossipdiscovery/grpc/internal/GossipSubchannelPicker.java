@@ -1,10 +1,9 @@
 package io.gossipdiscovery.grpc.internal;
 
 import io.gossipdiscovery.grpc.internal.GossipPolicy.Server;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.BalancerEvent;
 import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.Caller;
-import io.gossipdiscovery.internal.balancer.CallerEvent;
-import io.gossipdiscovery.internal.balancer.Offer;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.grpc.ClientStreamTracer;
 import io.grpc.Context;
@@ -23,17 +22,17 @@ import org.slf4j.LoggerFactory;
 import java.util.List;
 
 /**
- * The gRPC picker of the {@code gossip} policy. It lets a {@link Caller} choose the server for each
- * call, and reports the call's outcome back to it. Thread-safe.
+ * The gRPC picker of the {@code gossip} policy. It lets a {@link Balancer} choose the server for
+ * each call, and reports the call's outcome back to it. Thread-safe.
  */
 final class GossipSubchannelPicker extends SubchannelPicker {
     private static final Logger log = LoggerFactory.getLogger(GossipSubchannelPicker.class);
 
-    private final Caller<Server> unaryCalls;
-    private final Caller<Server> streams;
+    private final Balancer<Server> unaryCalls;
+    private final Balancer<Server> streams;
     private final String service;
 
-    GossipSubchannelPicker(Caller<Server> unaryCalls, Caller<Server> streams, String service) {
+    GossipSubchannelPicker(Balancer<Server> unaryCalls, Balancer<Server> streams, String service) {
         this.unaryCalls = unaryCalls;
         this.streams = streams;
         this.service = service;
@@ -42,12 +41,12 @@ final class GossipSubchannelPicker extends SubchannelPicker {
     @Override
     public PickResult pickSubchannel(PickSubchannelArgs args) {
         boolean isUnary = args.getMethodDescriptor().getType() == MethodType.UNARY;
-        Caller<Server> caller = isUnary ? unaryCalls : streams;
-        long now = System.nanoTime();
-        Server server = caller.choose(caller.offer(Offer.ALL, now), List.of(), now).orElse(null);
-        if (server == null) {
+        Balancer<Server> balancer = isUnary ? unaryCalls : streams;
+        Call<Server> call = balancer.pick(List.of(), System.nanoTime()).orElse(null);
+        if (call == null) {
             return PickResult.withNoResult(); // The call waits for the next picker.
         }
+        Server server = call.instance();
         PickResult result = server.pick(args);
         if (result.getSubchannel() == null) {
             return result;
@@ -60,7 +59,7 @@ final class GossipSubchannelPicker extends SubchannelPicker {
                     public ClientStreamTracer newClientStreamTracer(
                             ClientStreamTracer.StreamInfo info, Metadata headers) {
                         return isUnary
-                                ? new UnaryTracer(server, info.getCallOptions().getDeadline())
+                                ? new UnaryTracer(call, info.getCallOptions().getDeadline())
                                 : new StreamTracer(server);
                     }
                 });
@@ -71,9 +70,9 @@ final class GossipSubchannelPicker extends SubchannelPicker {
         private final @Nullable Deadline deadline;
         private final Context context = Context.current();
 
-        UnaryTracer(Server server, @Nullable Deadline deadline) {
+        UnaryTracer(Call<Server> picked, @Nullable Deadline deadline) {
             this.deadline = deadline;
-            call = unaryCalls.start(server, System.nanoTime());
+            call = picked.start(System.nanoTime());
         }
 
         @Override
@@ -84,7 +83,7 @@ final class GossipSubchannelPicker extends SubchannelPicker {
                     status.getCode() == Status.Code.CANCELLED
                             && (hasPassed(deadline) || hasPassed(context.getDeadline()));
             call.end(isLate ? Outcome.TIMEOUT : outcomeOf(status.getCode()), System.nanoTime());
-            unaryCalls.takeEvents().forEach(GossipSubchannelPicker.this::log);
+            unaryCalls.takeEvents(GossipSubchannelPicker.this::log);
         }
     }
 
@@ -106,7 +105,7 @@ final class GossipSubchannelPicker extends SubchannelPicker {
             if (outcome != Outcome.ABANDONED && outcome != Outcome.TIMEOUT) {
                 long now = System.nanoTime();
                 streams.start(server, now).end(outcome, now);
-                streams.takeEvents().forEach(GossipSubchannelPicker.this::log);
+                streams.takeEvents(GossipSubchannelPicker.this::log);
             }
         }
     }
@@ -122,16 +121,15 @@ final class GossipSubchannelPicker extends SubchannelPicker {
     private static Outcome outcomeOf(Status.Code code) {
         return switch (code) {
             case OK -> Outcome.SUCCESS;
-            case UNAVAILABLE -> Outcome.UNAVAILABLE;
             case RESOURCE_EXHAUSTED -> Outcome.THROTTLED;
             case DEADLINE_EXCEEDED -> Outcome.TIMEOUT;
             case CANCELLED -> Outcome.ABANDONED;
-            case UNKNOWN, INTERNAL, DATA_LOSS, UNIMPLEMENTED -> Outcome.ERROR;
+            case UNAVAILABLE, UNKNOWN, INTERNAL, DATA_LOSS, UNIMPLEMENTED -> Outcome.ERROR;
             default -> Outcome.DECLINED;
         };
     }
 
-    private void log(CallerEvent event) {
+    private void log(BalancerEvent event) {
         switch (event.kind()) {
             case OUTLIER_FOUND ->
                     log.info("{} at {} is an outlier: {}", service, event.target(), event.text());

@@ -6,8 +6,8 @@ import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.internal.balancer.CallStatistics;
 import io.gossipdiscovery.internal.balancer.CallStatistics.Outlier;
-import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.balancer.Ejection;
+import io.gossipdiscovery.internal.balancer.Snapshot;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.internal.catalog.Router;
@@ -30,14 +30,12 @@ import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.EndDescript
 import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.ServiceState;
 import io.gossipdiscovery.spring.internal.actuator.SitesDescriptor.FailoverDescriptor;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Found;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Tries;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.cloud.client.ServiceInstance;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -132,18 +130,15 @@ final class ClusterDescriber {
 
     private void addRoute(String service) {
         Route route = routes.apply(service);
-        Optional<Caller<ServiceInstance>> caller =
-                routing.caller(service).map(ServiceCaller::caller);
-        Map<Target, CallStatistics> statistics =
-                caller.map(it -> it.statistics(nowNanos)).orElse(Map.of());
+        Optional<Snapshot> calls =
+                routing.balancer(service).map(it -> it.balancer().snapshot(nowNanos));
         Set<Target> shown = new HashSet<>();
         BiConsumer<CatalogEntry, @Nullable InstanceState> add =
                 (entry, reason) -> {
                     Target target = Target.of(entry.instance());
-                    Ejection ejection =
-                            caller.flatMap(it -> it.ejection(target, nowNanos)).orElse(null);
+                    Ejection ejection = calls.map(it -> it.ejections().get(target)).orElse(null);
                     answers.put(Key.of(entry), new Answer(entry.state(), reason, ejection));
-                    CallStatistics seen = statistics.get(target);
+                    CallStatistics seen = calls.map(it -> it.statistics().get(target)).orElse(null);
                     if (seen != null && shown.add(target)) {
                         // Statistics are kept per address, so report them only for the first entry
                         // with this address.

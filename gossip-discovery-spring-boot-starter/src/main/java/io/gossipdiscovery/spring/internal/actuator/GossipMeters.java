@@ -9,7 +9,7 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.spring.internal.actuator.SelfDescriptor.Encryption;
-import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
+import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -42,7 +42,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     private static final String REJECTED = "rejected.";
 
     private final NodeLifecycle node;
-    private final Map<String, ServiceCaller> called = new ConcurrentHashMap<>();
+    private final Map<String, ServiceBalancer> called = new ConcurrentHashMap<>();
     private final List<SiteMeters> sites = new CopyOnWriteArrayList<>();
 
     public GossipMeters(NodeLifecycle node) {
@@ -81,7 +81,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
      * counts its callable instances.
      */
     public Gauge bindCalledService(
-            MeterRegistry registry, ServiceCaller caller, DiscoveryClient client) {
+            MeterRegistry registry, ServiceBalancer caller, DiscoveryClient client) {
         String service = caller.service();
         called.put(service, caller);
         updateSites();
@@ -250,8 +250,8 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
                 .count();
     }
 
-    private static long countOutliers(ServiceCaller service, boolean isSlow) {
-        return service.caller().statistics(System.nanoTime()).values().stream()
+    private static long countOutliers(ServiceBalancer service, boolean isSlow) {
+        return service.balancer().snapshot(System.nanoTime()).statistics().values().stream()
                 .flatMap(it -> it.outlier().stream())
                 .filter(it -> it.isSlow() == isSlow)
                 .count();

@@ -4,7 +4,7 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.internal.actuator.SitesDescriptor.ImportDescriptor;
-import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
+import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -37,7 +37,7 @@ public final class SiteMeters {
      *
      * @param called the services that this application has called
      */
-    public synchronized void update(Map<String, ServiceCaller> called) {
+    public synchronized void update(Map<String, ServiceBalancer> called) {
         Catalog catalog = node.catalog();
         update(
                 bySite,
@@ -87,7 +87,7 @@ public final class SiteMeters {
         return gauges;
     }
 
-    private List<Gauge> registerService(String service, ServiceCaller caller) {
+    private List<Gauge> registerService(String service, ServiceBalancer caller) {
         return List.of(
                 gauge("gossip.failover.share", catalog -> share(caller, catalog))
                         .tag("gossip.service", service)
@@ -97,7 +97,7 @@ public final class SiteMeters {
                         .register(registry));
     }
 
-    private static double share(ServiceCaller caller, Catalog catalog) {
+    private static double share(ServiceBalancer caller, Catalog catalog) {
         return caller.failover(catalog, System.nanoTime()).stream()
                 .flatMap(it -> it.shares().values().stream())
                 .mapToDouble(it -> it)

@@ -22,7 +22,7 @@ public final class ApplicationRouting {
      * The load balancing state of each called service, keyed by service name. There is one entry
      * for each child context that Spring Cloud LoadBalancer has created.
      */
-    private final Map<String, ServiceCaller> callers =
+    private final Map<String, ServiceBalancer> balancers =
             new ConcurrentSkipListMap<>(String.CASE_INSENSITIVE_ORDER);
 
     /**
@@ -49,23 +49,23 @@ public final class ApplicationRouting {
     }
 
     /** Makes the state of a load balancer visible to the actuator. */
-    public void add(ServiceCaller caller) {
-        callers.put(caller.service(), caller);
+    public void add(ServiceBalancer balancer) {
+        balancers.put(balancer.service(), balancer);
     }
 
     /**
      * Returns the load balancing state of a service, or empty if the application has never called
      * it. The name is not case-sensitive.
      */
-    public Optional<ServiceCaller> caller(String service) {
-        return Optional.ofNullable(callers.get(service));
+    public Optional<ServiceBalancer> balancer(String service) {
+        return Optional.ofNullable(balancers.get(service));
     }
 
     /**
      * Returns which instances of a service get this application's calls, and why the others do not.
      */
     public Route route(Catalog catalog, String service, long nowNanos) {
-        return caller(service)
+        return balancer(service)
                 .map(it -> it.route(catalog, nowNanos))
                 .orElseGet(() -> router().route(catalog, service));
     }

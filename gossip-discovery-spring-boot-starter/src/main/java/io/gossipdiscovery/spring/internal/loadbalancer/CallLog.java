@@ -2,8 +2,9 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.balancer.Caller;
-import io.gossipdiscovery.internal.balancer.CallerEvent;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.BalancerEvent;
+import io.gossipdiscovery.internal.balancer.CheckRequest;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.PortChecks;
@@ -11,7 +12,7 @@ import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.internal.report.HistoryEntry.Kind;
 import io.gossipdiscovery.spring.internal.discovery.HistoryMemberLookup;
-import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
+import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
 import org.jspecify.annotations.Nullable;
@@ -40,8 +41,8 @@ public final class CallLog {
 
     private final NodeLifecycle node;
     private final String service;
-    private final Caller<?> caller;
-    private final PortChecks.Balancer balancer;
+    private final Balancer<?> balancer;
+    private final PortChecks.NamedBalancer named;
     private final AtomicLong probedNanos = new AtomicLong(System.nanoTime() - PROBE_INTERVAL_NANOS);
 
     /**
@@ -51,18 +52,19 @@ public final class CallLog {
     private final AtomicReference<@Nullable RunningNode> watchedBy = new AtomicReference<>();
 
     /** The port checks that the node was last told about. */
-    private volatile List<Caller.Check> wantedChecks = List.of();
+    private volatile List<CheckRequest> wantedChecks = List.of();
 
-    public CallLog(NodeLifecycle node, ServiceCaller caller, ConnectionCheck connection) {
+    public CallLog(NodeLifecycle node, ServiceBalancer balancer, ConnectionCheck connection) {
         this.node = node;
-        this.service = caller.service();
-        this.caller = caller.caller();
-        this.balancer =
-                new PortChecks.Balancer(service, this.caller, it -> check(it, caller, connection));
+        this.service = balancer.service();
+        this.balancer = balancer.balancer();
+        this.named =
+                new PortChecks.NamedBalancer(
+                        service, this.balancer, it -> check(it, balancer, connection));
     }
 
     private boolean check(
-            Caller.Check request, ServiceCaller instances, ConnectionCheck connection) {
+            CheckRequest request, ServiceBalancer instances, ConnectionCheck connection) {
         long startNanos = System.nanoTime();
         // A failed TLS handshake with one instance can trigger checks of the others. If this
         // instance does not use TLS, a handshake would always fail, so test only the TCP
@@ -78,7 +80,7 @@ public final class CallLog {
                             skipsHandshake ? ConnectionFailure.BROKEN : request.seen());
         } finally {
             // Without a result, the check would stay urgent and be repeated without a pause.
-            caller.checked(request, failure, startNanos, System.nanoTime());
+            balancer.checked(request, failure, startNanos, System.nanoTime());
         }
         update();
         return failure.isEmpty();
@@ -93,17 +95,17 @@ public final class CallLog {
         if (running != null
                 && watchedBy.get() != running
                 && watchedBy.getAndSet(running) != running) {
-            running.diagnostics().add(balancer);
+            running.diagnostics().add(named);
         }
-        List<Caller.Check> wanted = caller.wantedChecks();
+        List<CheckRequest> wanted = balancer.wantedChecks();
         if (running != null && wanted != wantedChecks) {
             wantedChecks = wanted;
             running.diagnostics().startChecksSoon();
         }
-        caller.takeEvents().forEach(it -> add(it, running));
+        balancer.takeEvents(it -> add(it, running));
     }
 
-    private void add(CallerEvent event, @Nullable RunningNode running) {
+    private void add(BalancerEvent event, @Nullable RunningNode running) {
         Optional<CatalogEntry> entry = find(event.target());
         String name =
                 entry.map(it -> it.instance().qualifiedService() + "/" + it.instance().id())

@@ -1,11 +1,11 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
-import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
+import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -26,7 +26,7 @@ import java.net.URI;
 import java.util.Objects;
 
 /**
- * Tells the {@link Caller} of one service when each call starts and how it ends. Runs on the
+ * Tells the {@link Balancer} of one service when each call starts and how it ends. Runs on the
  * threads that make the calls, and never blocks them.
  */
 public final class CallReporter implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
@@ -35,12 +35,13 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
                     "org.springframework.web.servlet.function.ServerResponse",
                     CallReporter.class.getClassLoader());
 
-    private final ServiceCaller service;
-    private final Caller<ServiceInstance> caller;
+    private final ServiceBalancer service;
+    private final Balancer<ServiceInstance> balancer;
     private final CallLog log;
     private final @Nullable ConnectRetry connectRetry;
     private final LoadBalancerClientFactory loadBalancers;
-    private final RunningCalls running = new RunningCalls();
+    private final CallsByRequest picks = new CallsByRequest();
+    private final CallsByRequest running = new CallsByRequest();
 
     /**
      * Creates the reporter for one service.
@@ -48,12 +49,12 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
      * @param connectRetry null if retries are disabled
      */
     public CallReporter(
-            ServiceCaller service,
+            ServiceBalancer service,
             CallLog log,
             @Nullable ConnectRetry connectRetry,
             LoadBalancerClientFactory loadBalancers) {
         this.service = service;
-        this.caller = service.caller();
+        this.balancer = service.balancer();
         this.log = log;
         this.connectRetry = connectRetry;
         this.loadBalancers = loadBalancers;
@@ -68,6 +69,11 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     @Override
     public void onStart(Request<Object> request) {}
 
+    /** Keeps a pick until Spring reports that its request is being sent. */
+    void picked(Request<?> request, Call<ServiceInstance> call) {
+        picks.put(request, call);
+    }
+
     @Override
     public void onStartRequest(
             Request<Object> request, @Nullable Response<ServiceInstance> chosen) {
@@ -81,14 +87,21 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         GatewayAttempts.add(
                 new GatewayAttempts.Attempt(
                         service.service(), loadBalancers, this, request, instance),
-                ServiceCaller.targetOf(instance));
+                ServiceBalancer.targetOf(instance));
+        Call<ServiceInstance> pick = picks.remove(request);
         if (isWebSocket(request)) {
             // Do not track a WebSocket as a call: it lasts until the user disconnects, and the
             // gateway does not report whether it could connect. Open a test connection to the
             // instance instead.
-            caller.requestCheck(instance, now);
+            balancer.requestCheck(instance, now);
         } else {
-            running.put(request, caller.start(instance, now));
+            // There is no pick if the application has its own load balancer.
+
+            running.put(
+                    request,
+                    pick != null && pick.instance() == instance
+                            ? pick.start(now)
+                            : balancer.start(instance, now));
         }
         log.update();
     }
@@ -100,7 +113,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         Response<ServiceInstance> chosen = completion.getLoadBalancerResponse();
         if (completion.status() == CompletionContext.Status.DISCARD
                 && (chosen == null || chosen.getServer() == null)) {
-            caller.foundNoInstance(System.nanoTime());
+            balancer.foundNoInstance(System.nanoTime());
             log.update();
         }
         if (exception == null) {
@@ -145,7 +158,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         long now = System.nanoTime();
         call.end(outcome, now);
         if (outcome == Outcome.TIMEOUT) {
-            log.timedOut(ServiceCaller.targetOf(call.instance()), now);
+            log.timedOut(ServiceBalancer.targetOf(call.instance()), now);
         }
         log.update();
     }
@@ -169,12 +182,12 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         log.update();
         boolean hasSpringRetry = request.getContext() instanceof RetryableRequestContext;
         if (connectRetry != null && failure != ConnectionFailure.BROKEN && !hasSpringRetry) {
-            Target failed = ServiceCaller.targetOf(called);
+            Target failed = ServiceBalancer.targetOf(called);
             connectRetry.addFailedConnection(exception, failed);
         }
     }
 
-    /** Passes on what the {@link Caller} has to report. */
+    /** Passes on what the {@link Balancer} has to report. */
     void follow() {
         log.update();
     }

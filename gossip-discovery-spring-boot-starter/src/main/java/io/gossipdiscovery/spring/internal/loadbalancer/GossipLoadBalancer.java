@@ -1,9 +1,10 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.Offer;
 import io.gossipdiscovery.internal.balancer.Target;
-import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
+import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup.Query;
 
 import org.jspecify.annotations.Nullable;
@@ -24,22 +25,23 @@ import reactor.util.context.ContextView;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Chooses the instance for each call, and passes it to Spring's round-robin balancer as a list of
  * one. The application's {@link ServiceInstanceListSupplier} chain runs first, so hints, API
- * versions, sticky sessions and weights work as usual. The {@link Caller} then chooses among the
+ * versions, sticky sessions and weights work as usual. The {@link Balancer} then chooses among the
  * remaining instances. Thread-safe.
  */
 final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
-    private final ServiceCaller service;
+    private final ServiceBalancer service;
     private final InstanceLookup lookup;
     private final CallReporter reporter;
 
     /**
      * The application's chain of instance suppliers, which applies rules such as hints and sticky
      * sessions. Spring's outer suppliers for retries, caching and zone preference are stripped off,
-     * because the {@link Caller} does their work.
+     * because the {@link Balancer} does their work.
      */
     private final ServiceInstanceListSupplier rules;
 
@@ -58,7 +60,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
 
     GossipLoadBalancer(
             ServiceInstanceListSupplier supplier,
-            ServiceCaller service,
+            ServiceBalancer service,
             InstanceLookup lookup,
             CallReporter reporter,
             LoadBalancerZoneConfig zone) {
@@ -67,7 +69,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
         this.lookup = lookup;
         this.reporter = reporter;
         ServiceInstanceListSupplier inner = supplier;
-        // Bypass Spring's retry, caching and zone suppliers, because the Caller does their work.
+        // Bypass Spring's retry, caching and zone suppliers, because the Balancer does their work.
         // Compare exact classes, because a subclass may filter instances in its own way and must
         // still be called.
         while (inner.getClass() == RetryAwareServiceInstanceListSupplier.class
@@ -100,7 +102,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
         }
         if (request.getContext() instanceof RetryableRequestContext retry
                 && retry.getPreviousServiceInstance() != null) {
-            tried.add(ServiceCaller.targetOf(retry.getPreviousServiceInstance()));
+            tried.add(ServiceBalancer.targetOf(retry.getPreviousServiceInstance()));
         }
         WebClientAttempt attempt = context.getOrDefault(WebClientAttempt.class, null);
         if (attempt != null) {
@@ -116,47 +118,46 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
 
     private Mono<List<ServiceInstance>> choose(Question question) {
         Mono<Void> update = updateWithoutRules;
-        Mono<List<ServiceInstance>> left =
+        Mono<Optional<Call<ServiceInstance>>> picked =
                 update == null
-                        ? applyRules(question)
-                        : update.then(
-                                Mono.fromSupplier(
-                                        () -> lookup.offer(Offer.ALL, question.staysInSite)));
-        return left.map(
-                instances -> {
-                    long now = System.nanoTime();
-                    List<ServiceInstance> chosen =
-                            service.caller()
-                                    .choose(instances, question.tried, now)
-                                    .map(List::of)
-                                    .orElse(List.of());
+                        ? applyRules(question, Offer.PREFERRED)
+                                .flatMap(left -> pickOrWiden(question, left))
+                        : update.then(Mono.fromSupplier(() -> pickOfAll(question)));
+        return picked.map(
+                call -> {
+                    call.ifPresent(it -> reporter.picked(question.request, it));
                     reporter.follow();
-                    return chosen;
+                    return call.map(it -> List.of(it.instance())).orElse(List.of());
                 });
     }
 
+    private Optional<Call<ServiceInstance>> pickOfAll(Question question) {
+        return pick(question, lookup.offer(Offer.ALL, question.staysInSite));
+    }
+
+    private Optional<Call<ServiceInstance>> pick(Question question, List<ServiceInstance> left) {
+        return service.balancer().pick(left, question.tried, System.nanoTime());
+    }
+
     /**
-     * Filters the instances through the application's supplier chain. The chain first gets only the
-     * preferred instances. If no healthy one passes, it gets all instances that accept connections,
-     * and if none pass at all, it gets every instance.
+     * Picks among the preferred instances that have passed the application's supplier chain. If
+     * none of them is healthy, the chain gets all instances that accept connections, and if none
+     * pass at all, it gets every instance.
      */
-    private Mono<List<ServiceInstance>> applyRules(Question question) {
-        return applyRules(question, Offer.PREFERRED)
-                .flatMap(
-                        preferred -> {
-                            if (service.caller()
-                                    .isEnough(preferred, question.tried, System.nanoTime())) {
-                                return Mono.just(preferred);
-                            }
-                            return ifWider(question, Offer.CONNECTABLE, Offer.PREFERRED)
-                                    .filter(left -> !left.isEmpty())
-                                    .switchIfEmpty(
-                                            preferred.isEmpty()
-                                                    ? ifWider(
-                                                            question, Offer.ALL, Offer.CONNECTABLE)
-                                                    : Mono.empty())
-                                    .defaultIfEmpty(preferred);
-                        });
+    private Mono<Optional<Call<ServiceInstance>>> pickOrWiden(
+            Question question, List<ServiceInstance> preferred) {
+        var call = service.balancer().pickIfHealthy(preferred, question.tried, System.nanoTime());
+        if (call.isPresent()) {
+            return Mono.just(call);
+        }
+        return ifWider(question, Offer.CONNECTABLE, Offer.PREFERRED)
+                .filter(left -> !left.isEmpty())
+                .switchIfEmpty(
+                        preferred.isEmpty()
+                                ? ifWider(question, Offer.ALL, Offer.CONNECTABLE)
+                                : Mono.empty())
+                .defaultIfEmpty(preferred)
+                .map(left -> pick(question, left));
     }
 
     /**

@@ -4,7 +4,7 @@ import io.gossipdiscovery.internal.balancer.Offer;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
-import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
+import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
@@ -33,14 +33,14 @@ import java.util.function.Supplier;
 
 /**
  * Wraps the discovery clients that Spring Cloud LoadBalancer uses for one service. Each lookup
- * updates the {@link ServiceCaller} with the current instances. An {@link Offer} determines whether
- * the lookup returns only the highest-priority instances or fallback instances as well.
+ * updates the {@link ServiceBalancer} with the current instances. An {@link Offer} determines
+ * whether the lookup returns only the highest-priority instances or fallback instances as well.
  * Thread-safe.
  */
 public final class InstanceLookup {
     private final GossipNode node;
     private final GossipDiscoveryClient gossip;
-    private final ServiceCaller service;
+    private final ServiceBalancer service;
     private final @Nullable RegistryMerger merger;
     private final Duration cacheTime;
 
@@ -89,7 +89,7 @@ public final class InstanceLookup {
     public InstanceLookup(
             GossipNode node,
             GossipDiscoveryClient gossip,
-            ServiceCaller service,
+            ServiceBalancer service,
             @Nullable RegistryMerger merger,
             Duration cacheTime) {
         this.node = node;
@@ -151,7 +151,7 @@ public final class InstanceLookup {
     }
 
     List<ServiceInstance> offer(Offer offer, boolean staysInSite) {
-        return allowed(service.caller().offer(offer, System.nanoTime()), staysInSite);
+        return allowed(service.balancer().offer(offer, System.nanoTime()), staysInSite);
     }
 
     static List<ServiceInstance> allowed(List<ServiceInstance> all, boolean staysInSite) {

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.spring.internal.discovery.ServiceCaller;
+import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -61,7 +61,7 @@ public final class LoadBalancerPostProcessor implements BeanPostProcessor {
         return new GossipLoadBalancer(
                 beans.getBeanProvider(ServiceInstanceListSupplier.class)
                         .getIfAvailable(NoopServiceInstanceListSupplier::new),
-                beans.getBean(ServiceCaller.class),
+                beans.getBean(ServiceBalancer.class),
                 beans.getBean(InstanceLookup.class),
                 beans.getBean(CallReporter.class),
                 beans.getBean(LoadBalancerZoneConfig.class));

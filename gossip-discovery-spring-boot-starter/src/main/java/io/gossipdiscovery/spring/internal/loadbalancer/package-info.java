@@ -1,10 +1,11 @@
 /**
  * Connects Spring Cloud LoadBalancer to the core's {@link
- * io.gossipdiscovery.internal.balancer.Caller}, which chooses the instance for each call.
+ * io.gossipdiscovery.internal.balancer.Balancer}, which chooses the instance for each call.
  *
  * <ul>
  *   <li>{@code InstanceLookup} provides the instances to the application's supplier chain. {@code
- *       GossipLoadBalancer} runs that chain, and lets the {@code Caller} choose among the results.
+ *       GossipLoadBalancer} runs that chain, and lets the {@code Balancer} choose among the
+ *       results.
  *   <li>{@code CallReporter} records the start and the outcome of each call. It confirms connection
  *       failures with {@code ConnectionCheck}, and logs events through {@code CallLog}.
  *   <li>The {@code Retrying} classes retry safe requests that could not connect, using {@code

@@ -360,8 +360,9 @@ class FailedCallsTest {
 
     private boolean isEjected(ConfigurableApplicationContext context, Instance instance) {
         return context.getBean(ApplicationRouting.class)
-                .caller(service)
-                .flatMap(it -> it.caller().ejection(Target.of(instance), System.nanoTime()))
+                .balancer(service)
+                .map(it -> it.balancer().snapshot(System.nanoTime()).ejections())
+                .filter(it -> it.containsKey(Target.of(instance)))
                 .isPresent();
     }
 

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.jayway.jsonpath.DocumentContext;
 import com.jayway.jsonpath.JsonPath;
 
+import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.HistoryEntry;
@@ -55,7 +55,7 @@ class OutlierReportTest {
     private final Applications applications = new Applications();
     private ConfigurableApplicationContext shop;
     private NodeLifecycle node;
-    private Caller<ServiceInstance> caller;
+    private Balancer<ServiceInstance> balancer;
     private RunningNode provider;
 
     private String service;
@@ -85,7 +85,8 @@ class OutlierReportTest {
         List.of(1, 2, BAD).forEach(port -> provider.register(instance(port)));
         awaitCallable(3);
         choose();
-        caller = shop.getBean(ApplicationRouting.class).caller(service).orElseThrow().caller();
+        balancer =
+                shop.getBean(ApplicationRouting.class).balancer(service).orElseThrow().balancer();
         now = System.nanoTime();
     }
 
@@ -132,7 +133,7 @@ class OutlierReportTest {
                 .untilAsserted(
                         () -> {
                             String version = get("gossip").read("$.version");
-                            caller.start(new GossipServiceInstance(instance(1)), now)
+                            balancer.start(new GossipServiceInstance(instance(1)), now)
                                     .end(Outcome.SUCCESS, now + MILLI);
 
                             DocumentContext report = get("gossip?version=" + version);
@@ -225,7 +226,7 @@ class OutlierReportTest {
     /** Makes calls for some seconds. The good instances answer in 40 ms. */
     private void call(int seconds, Consumer<Call<ServiceInstance>> answerOfBad) {
         for (int i = 0; i < seconds * CALLS_PER_SECOND; i++) {
-            Call<ServiceInstance> call = caller.pick(List.of(), now).orElseThrow();
+            Call<ServiceInstance> call = balancer.pick(List.of(), now).orElseThrow().start(now);
             if (call.instance().getPort() == BAD) {
                 answerOfBad.accept(call);
             } else {

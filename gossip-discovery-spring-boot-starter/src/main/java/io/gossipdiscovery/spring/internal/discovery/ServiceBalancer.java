@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.internal.discovery;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Route;
-import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.routing.Candidate;
@@ -23,10 +23,10 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Holds the load balancing state ({@link Caller}) for one service that this application calls, and
- * keeps its list of {@link ServiceInstance} objects up to date. Thread-safe.
+ * Holds the load balancing state ({@link Balancer}) for one service that this application calls,
+ * and keeps its list of {@link ServiceInstance} objects up to date. Thread-safe.
  */
-public final class ServiceCaller {
+public final class ServiceBalancer {
     /** The metadata keys that Spring Cloud LoadBalancer's own filters read. */
     private static final String API_VERSION = "API_VERSION";
 
@@ -34,7 +34,7 @@ public final class ServiceCaller {
 
     private final String service;
     private final Router router;
-    private final Caller<ServiceInstance> caller;
+    private final Balancer<ServiceInstance> balancer;
 
     /**
      * The object from which the load balancer's instances were last built: a {@link Route}, an
@@ -57,12 +57,12 @@ public final class ServiceCaller {
      *
      * @param router applies the application's instance filters
      */
-    public ServiceCaller(String service, Router router, LoadBalancer settings) {
+    public ServiceBalancer(String service, Router router, LoadBalancer settings) {
         this.service = service;
         this.router = router;
-        this.caller =
-                new Caller<>(
-                        ServiceCaller::targetOf,
+        this.balancer =
+                new Balancer<>(
+                        ServiceBalancer::targetOf,
                         () -> ThreadLocalRandom.current().nextDouble(),
                         settings.ejectionTime(),
                         settings.choice() == Choice.ADAPTIVE);
@@ -73,8 +73,8 @@ public final class ServiceCaller {
         return service;
     }
 
-    public Caller<ServiceInstance> caller() {
-        return caller;
+    public Balancer<ServiceInstance> balancer() {
+        return balancer;
     }
 
     /** Returns the host and port of an instance. */
@@ -91,7 +91,7 @@ public final class ServiceCaller {
                 candidates.stream()
                         .map(Candidate::instance)
                         .filter(ServiceInstance::isSecure)
-                        .map(ServiceCaller::targetOf)
+                        .map(ServiceBalancer::targetOf)
                         .toList();
         return !secure.isEmpty() && !secure.contains(address);
     }
@@ -103,8 +103,8 @@ public final class ServiceCaller {
     }
 
     /**
-     * Updates the {@link Caller} with the instances from the catalog. Returns false if none of them
-     * can be called.
+     * Updates the {@link Balancer} with the instances from the catalog. Returns false if none of
+     * them can be called.
      */
     public boolean useGossip(Catalog catalog) {
         Route route = router.route(catalog, service);
@@ -120,7 +120,7 @@ public final class ServiceCaller {
     }
 
     /**
-     * Updates the {@link Caller} with the instances of another discovery client, such as fixed
+     * Updates the {@link Balancer} with the instances of another discovery client, such as fixed
      * addresses from the settings. Failover to other sites still applies.
      */
     public synchronized void useOther(List<ServiceInstance> listed, Catalog catalog) {
@@ -146,7 +146,7 @@ public final class ServiceCaller {
     }
 
     /**
-     * Updates the {@link Caller} with the merged instances of both registries during a migration.
+     * Updates the {@link Balancer} with the merged instances of both registries during a migration.
      */
     public synchronized void useMerged(List<Candidate<ServiceInstance>> merged) {
         if (!merged.equals(source)) {
@@ -161,7 +161,7 @@ public final class ServiceCaller {
 
     private void update(List<Candidate<ServiceInstance>> latest) {
         candidates = latest;
-        caller.update(
+        balancer.update(
                 latest.stream()
                         .filter(it -> it.instance().getPort() != 0)
                         .map(this::withMetadata)
@@ -187,7 +187,7 @@ public final class ServiceCaller {
             return route; // The load balancer's instances did not come from this route.
         }
         useGossip(catalog);
-        return Router.explain(route, caller, nowNanos);
+        return Router.explain(route, balancer.snapshot(nowNanos));
     }
 
     /**
@@ -198,6 +198,6 @@ public final class ServiceCaller {
         if (source instanceof Route) {
             useGossip(catalog);
         }
-        return caller.traffic(nowNanos).failover();
+        return balancer.snapshot(nowNanos).failover();
     }
 }

@@ -15,12 +15,12 @@ import org.springframework.cloud.client.ServiceInstance;
 
 import java.util.List;
 
-class ServiceCallerTest {
+class ServiceBalancerTest {
 
     private static final String HOST = "10.0.0.1";
 
-    private final ServiceCaller service =
-            new ServiceCaller(
+    private final ServiceBalancer service =
+            new ServiceBalancer(
                     "orders",
                     Router.create(),
                     new Binder().bindOrCreate("defaults", LoadBalancer.class));

@@ -3,8 +3,8 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.balancer.Target;
 
 import org.junit.jupiter.api.Test;
@@ -16,10 +16,10 @@ import org.springframework.cloud.client.loadbalancer.Request;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 
-class RunningCallsTest {
-    private final Caller<ServiceInstance> caller =
-            Caller.create(it -> new Target(it.getHost(), it.getPort()), () -> 0);
-    private final RunningCalls calls = new RunningCalls();
+class CallsByRequestTest {
+    private final Balancer<ServiceInstance> balancer =
+            Balancer.create(it -> new Target(it.getHost(), it.getPort()), () -> 0);
+    private final CallsByRequest calls = new CallsByRequest();
 
     @Test
     void equalRequestsAreTwoCalls() {
@@ -53,7 +53,7 @@ class RunningCallsTest {
 
     private Call<ServiceInstance> start(Request<?> request) {
         Call<ServiceInstance> call =
-                caller.start(
+                balancer.start(
                         new DefaultServiceInstance("id", "stock", "127.0.0.1", 8080, false), 0);
         calls.put(request, call);
         return call;

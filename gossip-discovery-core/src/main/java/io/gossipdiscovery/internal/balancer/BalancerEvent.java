@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.balancer;
 
 /**
- * A change in the decisions of a {@link Caller} that is worth logging.
+ * A change in the decisions of a {@link Balancer} that is worth logging.
  *
  * @param kind what has changed
  * @param target the instance that the event is about. For a failover event, this is the instance
@@ -9,7 +9,7 @@ package io.gossipdiscovery.internal.balancer;
  * @param text the evidence or the new state, as human-readable text. For {@code EJECTED}, it is the
  *     name of a {@link ConnectionFailure}
  */
-public record CallerEvent(Kind kind, Target target, String text) {
+public record BalancerEvent(Kind kind, Target target, String text) {
     /** The kinds of events. Later versions may add some. */
     public enum Kind {
         /** A check has confirmed that the caller cannot connect to the instance. */

@@ -1,24 +1,25 @@
 package io.gossipdiscovery.calls;
 
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.BalancerEvent;
 import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.Caller;
-import io.gossipdiscovery.internal.balancer.CallerEvent;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** The load balancer of one caller in a {@link Scenario}. */
-interface Balancer {
+interface Policy {
     /** The server that gets a call, and where to report the outcome. */
     record Choice(Server server, Consumer<Outcome> onEnd) {}
 
     /** Creates a balancer that reads the time from a timeline. */
     interface Factory {
-        Balancer create(Dice dice, Timeline timeline);
+        Policy create(Dice dice, Timeline timeline);
     }
 
     void update(List<Server> servers);
@@ -29,7 +30,7 @@ interface Balancer {
     List<Target> takeAccused();
 
     /** The control, which works like Spring Cloud's default load balancer. */
-    final class RoundRobin implements Balancer {
+    final class RoundRobin implements Policy {
         private List<Server> servers = List.of();
         private int turn;
 
@@ -54,12 +55,12 @@ interface Balancer {
     }
 
     /** The production class with its default settings. */
-    final class Production implements Balancer {
-        private final Caller<Server> caller;
+    final class Production implements Policy {
+        private final Balancer<Server> balancer;
         private final Timeline timeline;
 
         Production(Dice dice, Timeline timeline) {
-            this.caller = Caller.create(Server::target, dice::fraction);
+            this.balancer = Balancer.create(Server::target, dice::fraction);
             this.timeline = timeline;
         }
 
@@ -67,20 +68,25 @@ interface Balancer {
         public void update(List<Server> servers) {
             List<Candidate<Server>> candidates =
                     servers.stream().map(it -> Candidate.of(it, Priority.HEALTHY)).toList();
-            caller.update(candidates, timeline.nanos());
+            balancer.update(candidates, timeline.nanos());
         }
 
         @Override
         public Choice choose() {
-            Call<Server> call = caller.pick(List.of(), timeline.nanos()).orElseThrow();
+            Call<Server> call =
+                    balancer.pick(List.of(), timeline.nanos())
+                            .orElseThrow()
+                            .start(timeline.nanos());
             return new Choice(call.instance(), outcome -> call.end(outcome, timeline.nanos()));
         }
 
         @Override
         public List<Target> takeAccused() {
-            return caller.takeEvents().stream()
-                    .filter(it -> it.kind() == CallerEvent.Kind.OUTLIER_FOUND)
-                    .map(CallerEvent::target)
+            List<BalancerEvent> events = new ArrayList<>();
+            balancer.takeEvents(events::add);
+            return events.stream()
+                    .filter(it -> it.kind() == BalancerEvent.Kind.OUTLIER_FOUND)
+                    .map(BalancerEvent::target)
                     .toList();
         }
     }

@@ -13,14 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 
-/** A caller, its clock, and instances that are known by their host names. */
-final class CallerFixture {
+/** A balancer, its clock, and instances that are known by their host names. */
+final class BalancerFixture {
     /** Each call takes this long, so there are 100 in a second. */
     static final Duration CALL_TIME = Duration.ofMillis(10);
 
     private final CatalogKeeper node = new CatalogKeeper();
-    final Caller<String> caller;
+    final Balancer<String> balancer;
 
     /** Starts near the maximum, because {@code System.nanoTime()} may overflow. */
     long now = Long.MAX_VALUE - Duration.ofSeconds(3).toNanos();
@@ -28,23 +29,30 @@ final class CallerFixture {
     private final Map<String, Outcome> outcomes = new HashMap<>();
     private final Map<String, Duration> times = new HashMap<>();
 
-    CallerFixture() {
-        this(Caller.DEFAULT_EJECTION_TIME, true);
+    BalancerFixture() {
+        this(Balancer.DEFAULT_EJECTION_TIME, true);
     }
 
-    CallerFixture(Duration ejectionTime, boolean handsOver) {
-        caller =
-                new Caller<>(
-                        CallerFixture::target, new Random(1)::nextDouble, ejectionTime, handsOver);
-        node.checks().balancers().add(new PortChecks.Balancer("stock", caller));
+    BalancerFixture(Duration ejectionTime, boolean isAdaptive) {
+        balancer =
+                new Balancer<>(
+                        BalancerFixture::target,
+                        new Random(1)::nextDouble,
+                        ejectionTime,
+                        isAdaptive);
+        node.checks().balancers().add(new PortChecks.NamedBalancer("stock", balancer));
     }
 
     static Target target(String host) {
         return new Target(host, 80);
     }
 
+    static String[] hosts(String site, int count) {
+        return IntStream.rangeClosed(1, count).mapToObj(i -> site + "-" + i).toArray(String[]::new);
+    }
+
     static List<Target> targets(String... hosts) {
-        return Arrays.stream(hosts).map(CallerFixture::target).toList();
+        return Arrays.stream(hosts).map(BalancerFixture::target).toList();
     }
 
     static Candidate<String> healthy(String host) {
@@ -71,7 +79,7 @@ final class CallerFixture {
         for (Candidate<String> candidate : candidates) {
             all.add(candidate);
         }
-        caller.update(all, now);
+        balancer.update(all, now);
     }
 
     /** Makes these hosts answer with an outcome from now on. All others succeed. */
@@ -89,7 +97,7 @@ final class CallerFixture {
     }
 
     Call<String> pick(String... tried) {
-        return caller.pick(targets(tried), now).orElseThrow();
+        return balancer.pick(targets(tried), now).orElseThrow().start(now);
     }
 
     /** Makes one call after the other, and returns their hosts. */
@@ -109,7 +117,7 @@ final class CallerFixture {
     }
 
     void failToConnect(ConnectionFailure failure, String... hosts) {
-        Arrays.stream(hosts).forEach(host -> caller.start(host, now).end(failure, now));
+        Arrays.stream(hosts).forEach(host -> balancer.start(host, now).end(failure, now));
     }
 
     /**
@@ -118,10 +126,10 @@ final class CallerFixture {
     synchronized List<String> check(String... refusing) {
         List<String> checked = new ArrayList<>();
         for (PortChecks.Check due : node.advance(now)) {
-            Caller.Check check = ((PortChecks.BalancerCheck) due).request();
+            CheckRequest check = ((PortChecks.BalancerCheck) due).request();
             String host = check.target().host();
             boolean refuses = List.of(refusing).contains(host);
-            caller.checked(
+            balancer.checked(
                     check,
                     refuses ? Optional.of(ConnectionFailure.REFUSED) : Optional.empty(),
                     now,
@@ -133,17 +141,17 @@ final class CallerFixture {
     }
 
     List<String> offer(Offer offer) {
-        return caller.offer(offer, now);
+        return balancer.offer(offer, now);
     }
 
     CallStatistics statistics(String host) {
-        return caller.statistics(now).get(target(host));
+        return balancer.snapshot(now).statistics().get(target(host));
     }
 
     /** Takes the events, and returns each as its kind and its host. */
     List<String> events() {
-        return caller.takeEvents().stream()
-                .map(it -> it.kind() + " " + it.target().host())
-                .toList();
+        List<String> events = new ArrayList<>();
+        balancer.takeEvents(it -> events.add(it.kind() + " " + it.target().host()));
+        return events;
     }
 }

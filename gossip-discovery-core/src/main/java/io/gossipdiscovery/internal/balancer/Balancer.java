@@ -1,0 +1,221 @@
+package io.gossipdiscovery.internal.balancer;
+
+import io.gossipdiscovery.internal.balancer.BalancerEvent.Kind;
+import io.gossipdiscovery.internal.balancer.PriorityLevel.Member;
+import io.gossipdiscovery.routing.Candidate;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
+import java.util.function.Function;
+
+/**
+ * The client-side load balancer of one service. It picks the instance for each {@link Call}, and
+ * learns from the outcome.
+ *
+ * <pre>{@code
+ * balancer.update(candidates, now);
+ * Call<T> call = balancer.pick(tried, now).orElseThrow().start(now);
+ * // Send the request to call.instance().
+ * call.end(outcome, now);
+ * }</pre>
+ *
+ * <p>A pick has three steps. The {@link InstanceTable} leaves out the ejected instances, the {@link
+ * PriorityChooser} chooses a priority level, and the {@link InstanceChooser} chooses within it. The
+ * cost does not depend on the number of instances while the first priority is healthy.
+ *
+ * <p>This class does no I/O, and has no clock or thread: each {@code nowNanos} is the current time
+ * on one monotonic clock, such as {@link System#nanoTime}. It is thread-safe, and its lock guards
+ * all of its parts.
+ *
+ * @param <T> the type in which the HTTP or RPC client describes an instance
+ */
+public final class Balancer<T> {
+    /** The default for the maximum time that an instance stays ejected. */
+    public static final Duration DEFAULT_EJECTION_TIME = Duration.ofMinutes(5);
+
+    private final InstanceTable<T> instances;
+    private final PriorityChooser priorities;
+    private final Reporter reporter;
+    private final RecentCalls recentCalls = new RecentCalls();
+
+    /**
+     * Creates a balancer that knows no instance yet.
+     *
+     * @param targetOf returns the address of an instance. It must be quick, and must not block
+     * @param random returns numbers from 0 to below 1, such as {@code Math::random}
+     * @param ejectionTime the maximum time for which an instance is ejected (taken out of load
+     *     balancing) after a failed connection. Zero disables ejection
+     * @param isAdaptive whether a call may be redirected from a slow or failing instance to a
+     *     better one of the same priority; false for strict round robin
+     * @throws IllegalArgumentException if the time is negative
+     */
+    public Balancer(
+            Function<T, Target> targetOf,
+            DoubleSupplier random,
+            Duration ejectionTime,
+            boolean isAdaptive) {
+        if (ejectionTime.isNegative()) {
+            throw new IllegalArgumentException("ejection-time is negative: " + ejectionTime);
+        }
+        instances = new InstanceTable<>(targetOf, random, ejectionTime);
+        priorities = new PriorityChooser(new InstanceChooser(random, isAdaptive), random);
+        reporter = new Reporter(instances);
+    }
+
+    /** Creates an adaptive balancer with the default ejection time. */
+    public static <T> Balancer<T> create(Function<T, Target> targetOf, DoubleSupplier random) {
+        return new Balancer<>(targetOf, random, DEFAULT_EJECTION_TIME, true);
+    }
+
+    /** Replaces the instances of the service. Those that stay keep their statistics. */
+    public synchronized void update(List<Candidate<T>> latest, long nowNanos) {
+        instances.update(latest, nowNanos);
+    }
+
+    /**
+     * Returns instances for the application to filter with its own routing rules, for example by
+     * API version. The list is the same object until its contents change.
+     */
+    public synchronized List<T> offer(Offer offer, long nowNanos) {
+        return instances.offer(offer, nowNanos);
+    }
+
+    /**
+     * Picks one of all instances.
+     *
+     * @param tried the instances to which earlier attempts of the same request went. They are
+     *     avoided if possible, but a retry never starts a failover
+     * @return a call that has not started yet, or empty if there is no instance
+     */
+    public synchronized Optional<Call<T>> pick(Collection<Target> tried, long nowNanos) {
+        return pick(offer(Offer.ALL, nowNanos), tried, nowNanos);
+    }
+
+    /**
+     * Picks one of the instances that the application's routing rules have left of an {@link
+     * #offer}. An instance that is listed twice gets twice as many calls, and one that was not
+     * passed to {@link #update} counts as healthy.
+     */
+    public synchronized Optional<Call<T>> pick(
+            List<T> left, Collection<Target> tried, long nowNanos) {
+        if (left.isEmpty()) {
+            return Optional.empty();
+        }
+        Member<T> chosen = priorities.choose(instances.levelsOf(left, nowNanos), tried, nowNanos);
+        return Optional.of(new Call<>(this, chosen, left.size() == 1));
+    }
+
+    /**
+     * Picks one of these instances, provided that one is healthy or is due for a recovery trial. If
+     * the result is empty, apply the routing rules to a wider {@link Offer}.
+     */
+    public synchronized Optional<Call<T>> pickIfHealthy(
+            List<T> left, Collection<Target> tried, long nowNanos) {
+        return priorities
+                .chooseIfHealthy(instances.levelsOf(left, nowNanos), tried, nowNanos)
+                .map(chosen -> new Call<>(this, chosen, left.size() == 1));
+    }
+
+    /** Starts a call to an instance that the application has chosen itself. */
+    public synchronized Call<T> start(T instance, long nowNanos) {
+        return new Call<>(this, instances.memberOf(instance, nowNanos), false).start(nowNanos);
+    }
+
+    synchronized void started(Call<T> call, long nowNanos) {
+        instances.start(call, nowNanos);
+        recentCalls.markInUse(nowNanos);
+        reporter.callStarted(call.record, nowNanos);
+    }
+
+    synchronized void ended(
+            Call<T> call, Outcome outcome, @Nullable ConnectionFailure failure, long nowNanos) {
+        if (!call.isOpen) {
+            return;
+        }
+        call.isOpen = false;
+        InstanceRecord record = call.record;
+        if (outcome != Outcome.ABANDONED) {
+            recentCalls.add(outcome.isFault(), nowNanos);
+        } else if (record.group.isHanging(nowNanos - call.startNanos)) {
+            // A cancelled call counts as a failure only if it had already waited far too long.
+            recentCalls.add(true, nowNanos);
+        }
+        if (!record.isGone) {
+            boolean wasOutlier = record.detector.isOutlier();
+            record.end(call, outcome, nowNanos);
+            if (failure != null) {
+                instances.ejections.callFailed(call, failure, nowNanos);
+            } else if (!outcome.isUnanswered()) {
+                instances.ejections.callAnswered(call, nowNanos);
+            }
+            priorities.trials.callEnded(record, outcome);
+            reporter.callEnded(record, wasOutlier);
+        }
+    }
+
+    /**
+     * Records a call that failed because there was no instance. An empty pick does not count by
+     * itself, because an application may pick without making a call.
+     */
+    public void foundNoInstance(long nowNanos) {
+        recentCalls.add(true, nowNanos);
+    }
+
+    /**
+     * Returns the connections that should be checked. The node decides when, and reports each
+     * result to {@link #checked}. The list is the same object until it changes. This method does
+     * not wait for a concurrent pick.
+     */
+    public List<CheckRequest> wantedChecks() {
+        return instances.ejections.wantedChecks();
+    }
+
+    /** Asks for a check of an instance, for clients that cannot report a failed connection. */
+    public synchronized void requestCheck(T instance, long nowNanos) {
+        recentCalls.markInUse(nowNanos);
+        InstanceRecord record = instances.memberOf(instance, nowNanos).record();
+        instances.ejections.want(record, ConnectionFailure.BROKEN);
+    }
+
+    /**
+     * Records the result of a connection check.
+     *
+     * @param failure empty if the connection has succeeded
+     */
+    public synchronized void checked(
+            CheckRequest check,
+            Optional<ConnectionFailure> failure,
+            long startNanos,
+            long nowNanos) {
+        if (instances.ejections.checked(check, failure.orElse(null), startNanos, nowNanos)) {
+            reporter.add(Kind.EJECTED, check.record(), failure.orElseThrow().name());
+            instances.ejections.wantSiblings(check, instances.records());
+        }
+    }
+
+    /** Returns what this balancer knows about each instance, and where its calls go. */
+    public synchronized Snapshot snapshot(long nowNanos) {
+        return reporter.snapshot(recentCalls, nowNanos);
+    }
+
+    /**
+     * Returns the calls to the service as a whole. The node's event loop reads them, so they have a
+     * lock of their own, which no pick holds.
+     */
+    public RecentCalls recentCalls() {
+        return recentCalls;
+    }
+
+    /** Removes the events that are worth logging, and passes them on, oldest first. */
+    public void takeEvents(Consumer<BalancerEvent> consumer) {
+        for (var it = reporter.events.poll(); it != null; it = reporter.events.poll()) {
+            consumer.accept(it);
+        }
+    }
+}

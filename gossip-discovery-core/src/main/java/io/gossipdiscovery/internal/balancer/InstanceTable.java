@@ -1,0 +1,188 @@
+package io.gossipdiscovery.internal.balancer;
+
+import io.gossipdiscovery.internal.balancer.PriorityLevel.Member;
+import io.gossipdiscovery.routing.Candidate;
+import io.gossipdiscovery.routing.Priority;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
+import java.util.function.Function;
+
+/**
+ * Keeps an {@link InstanceRecord} for each instance of a service, and groups the instances that are
+ * not ejected into priority levels. Not thread-safe.
+ */
+final class InstanceTable<T> {
+    /** A failover has ended once no call has gone to a standby or another site for this long. */
+    private static final long FAILOVER_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /**
+     * The maximum number of records for instances that the application calls although they are no
+     * candidates. At the limit, all such records are discarded.
+     */
+    private static final int MAX_UNLISTED = 4096;
+
+    final EjectionTracker ejections;
+
+    private final Function<T, Target> targetOf;
+    private final DoubleSupplier random;
+    private final Map<Target, InstanceRecord> records = new LinkedHashMap<>();
+    private final Map<List<String>, SiblingBaseline> groups = new HashMap<>();
+    private final List<Member<T>> members = new ArrayList<>();
+    private final Map<T, Member<T>> membersByInstance = new IdentityHashMap<>();
+    private final Map<Offer, Offered<T>> offers = new EnumMap<>(Offer.class);
+    private @Nullable Long standbyCallNanos;
+
+    /** A cached offer. Its levels are reused if the routing rules leave the list unchanged. */
+    private record Offered<T>(List<T> instances, List<PriorityLevel<T>> levels) {}
+
+    InstanceTable(Function<T, Target> targetOf, DoubleSupplier random, Duration ejectionTime) {
+        this.targetOf = targetOf;
+        this.random = random;
+        ejections = new EjectionTracker(TimeUnit.NANOSECONDS.convert(ejectionTime), offers::clear);
+    }
+
+    Collection<InstanceRecord> records() {
+        return records.values();
+    }
+
+    void update(List<Candidate<T>> latest, long nowNanos) {
+        Map<Target, InstanceRecord> before = new HashMap<>(records);
+        records.clear();
+        members.clear();
+        membersByInstance.clear();
+        offers.clear();
+        for (Candidate<T> candidate : latest) {
+            Target target = targetOf.apply(candidate.instance());
+            InstanceRecord record =
+                    records.computeIfAbsent(
+                            target, it -> carryOver(before, it, candidate, nowNanos));
+            Member<T> member = new Member<>(candidate, record);
+            members.add(member);
+            membersByInstance.put(candidate.instance(), member);
+        }
+        for (InstanceRecord gone : before.values()) {
+            gone.isGone = true;
+            gone.detector.leaveGroup();
+            ejections.end(gone, nowNanos);
+        }
+        groups.values().retainAll(Set.copyOf(records().stream().map(it -> it.group).toList()));
+    }
+
+    /**
+     * Takes the record of a candidate out of {@code before} if the same process still runs at its
+     * address. Otherwise, returns a new one.
+     */
+    private InstanceRecord carryOver(
+            Map<Target, InstanceRecord> before, Target target, Candidate<T> latest, long nowNanos) {
+        InstanceRecord record = before.get(target);
+        if (record == null
+                || !record.candidate.process().equals(latest.process())
+                || record.group != groupOf(latest)) {
+            record = new InstanceRecord(target, latest, groupOf(latest), random);
+        }
+        boolean isNew = !before.remove(target, record);
+        boolean isPromoted = latest.priority().compareTo(record.candidate.priority()) < 0;
+        if ((isNew || isPromoted) && isFailingOver(nowNanos)) {
+            // Without a slow start, this instance would get all calls of the failover at once.
+            record.health.restart(nowNanos);
+        }
+        record.candidate = latest;
+        return record;
+    }
+
+    private SiblingBaseline groupOf(Candidate<?> candidate) {
+        return groups.computeIfAbsent(
+                List.of(candidate.site(), candidate.apiVersion()), key -> new SiblingBaseline());
+    }
+
+    /**
+     * Finds an instance by identity, or else by its address, because the application's routing
+     * rules may have wrapped it. An unknown instance is added as healthy.
+     */
+    Member<T> memberOf(T instance, long nowNanos) {
+        Member<T> member = membersByInstance.get(instance);
+        if (member != null) {
+            return member;
+        }
+        Target target = targetOf.apply(instance);
+        InstanceRecord record = records.get(target);
+        if (record == null) {
+            if (records.size() >= members.size() + MAX_UNLISTED) {
+                update(members.stream().map(Member::candidate).toList(), nowNanos);
+            }
+            Candidate<T> unlisted = Candidate.of(instance, Priority.HEALTHY);
+            record = new InstanceRecord(target, unlisted, groupOf(unlisted), random);
+            records.put(target, record);
+        }
+        return new Member<>(record.candidate.withInstance(instance), record);
+    }
+
+    void start(Call<T> call, long nowNanos) {
+        call.record.start(call, nowNanos);
+        Candidate<?> called = call.record.candidate;
+        if (called.priority() == Priority.STANDBY || !called.site().isEmpty()) {
+            standbyCallNanos = nowNanos;
+        }
+    }
+
+    boolean isFailingOver(long nowNanos) {
+        return standbyCallNanos != null && nowNanos - standbyCallNanos < FAILOVER_PAUSE_NANOS;
+    }
+
+    List<T> offer(Offer offer, long nowNanos) {
+        ejections.expire(nowNanos);
+        return offers.computeIfAbsent(offer, this::newOffer).instances;
+    }
+
+    private Offered<T> newOffer(Offer offer) {
+        List<Member<T>> usable = offer == Offer.ALL ? members : withoutEjected(members);
+        List<Member<T>> offered = new ArrayList<>(select(offer, usable));
+        // If all instances of an API version are ejected, add them back. Otherwise, the
+        // application's routing rules might send the call to a different version.
+        Set<String> versions = new HashSet<>(Set.of(""));
+        offered.forEach(it -> versions.add(it.candidate().apiVersion()));
+        select(offer, members).stream()
+                .filter(it -> !versions.contains(it.candidate().apiVersion()))
+                .forEach(offered::add);
+        List<T> instances = offered.stream().map(it -> it.candidate().instance()).toList();
+        return new Offered<>(instances, PriorityLevel.of(withoutEjected(offered)));
+    }
+
+    private List<Member<T>> select(Offer offer, List<Member<T>> all) {
+        return offer == Offer.PREFERRED ? PriorityLevel.preferred(all, Member::candidate) : all;
+    }
+
+    List<PriorityLevel<T>> levels(long nowNanos) {
+        return levelsOf(offer(Offer.ALL, nowNanos), nowNanos);
+    }
+
+    /** Groups these instances by priority. Ejected ones are left out, unless there is no other. */
+    List<PriorityLevel<T>> levelsOf(List<T> left, long nowNanos) {
+        for (Offered<T> offered : offers.values()) {
+            if (offered.instances == left) {
+                return offered.levels;
+            }
+        }
+        List<Member<T>> all = left.stream().map(it -> memberOf(it, nowNanos)).toList();
+        return PriorityLevel.of(withoutEjected(all));
+    }
+
+    private List<Member<T>> withoutEjected(List<Member<T>> all) {
+        List<Member<T>> rest = all.stream().filter(it -> it.record().ejection == null).toList();
+        return rest.isEmpty() ? all : rest;
+    }
+}

@@ -1,0 +1,94 @@
+package io.gossipdiscovery.internal.balancer;
+
+import io.gossipdiscovery.internal.balancer.BalancerEvent.Kind;
+import io.gossipdiscovery.routing.Failover;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/** Describes a {@link Balancer} in snapshots and events. Nothing here affects a pick. */
+final class Reporter {
+    /** The maximum number of events that wait to be taken. Further ones are dropped. */
+    private static final int MAX_EVENTS = 256;
+
+    /** After this time without a call, the statistics are too old to be shown. */
+    private static final long STALE_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    /** Events are taken after each call. While this queue is empty, that needs no lock. */
+    final Queue<BalancerEvent> events = new LinkedBlockingQueue<>(MAX_EVENTS);
+
+    private final InstanceTable<?> instances;
+    private boolean hasLeftSite;
+
+    Reporter(InstanceTable<?> instances) {
+        this.instances = instances;
+    }
+
+    void add(Kind kind, InstanceRecord record, String text) {
+        events.offer(new BalancerEvent(kind, record.target, text));
+    }
+
+    void callStarted(InstanceRecord record, long nowNanos) {
+        String site = record.candidate.site();
+        if (!site.isEmpty() && !hasLeftSite) {
+            hasLeftSite = true;
+            Optional<String> text = failover(shares(nowNanos), nowNanos).map(Failover::text);
+            add(Kind.FAILOVER_STARTED, record, text.orElse("a call goes to " + site));
+        } else if (hasLeftSite && !instances.isFailingOver(nowNanos)) {
+            hasLeftSite = false;
+            add(Kind.FAILOVER_ENDED, record, "");
+        }
+    }
+
+    void callEnded(InstanceRecord record, boolean wasOutlier) {
+        if (wasOutlier && !record.detector.isOutlier()) {
+            add(Kind.OUTLIER_CLEARED, record, record.whyNoOutlier());
+        } else if (!wasOutlier && record.detector.isOutlier()) {
+            record.outlier(instances.records())
+                    .ifPresent(it -> add(Kind.OUTLIER_FOUND, record, it.why()));
+        }
+    }
+
+    Snapshot snapshot(RecentCalls recent, long nowNanos) {
+        Map<InstanceRecord, Double> shares = shares(nowNanos);
+        Collection<InstanceRecord> all = instances.records();
+        double calls = all.stream().mapToDouble(it -> it.startedCalls.at(nowNanos)).sum();
+        Map<Target, Ejection> ejections = new HashMap<>();
+        Map<Target, CallStatistics> statistics = new HashMap<>();
+        for (InstanceRecord it : all) {
+            if (it.ejection != null && it.isEjectionConfirmed) {
+                ejections.put(it.target, it.ejection);
+            }
+            if (recent.wasUsedWithin(STALE_NANOS, nowNanos)) {
+                statistics.put(it.target, it.statistics(all, calls, nowNanos));
+            }
+        }
+        Set<Target> called = Set.copyOf(shares.keySet().stream().map(it -> it.target).toList());
+        return new Snapshot(
+                called, Map.copyOf(ejections), Map.copyOf(statistics), failover(shares, nowNanos));
+    }
+
+    private Map<InstanceRecord, Double> shares(long nowNanos) {
+        return TrafficSplit.byInstance(instances.levels(nowNanos), nowNanos);
+    }
+
+    private Optional<Failover> failover(Map<InstanceRecord, Double> shares, long nowNanos) {
+        Map<String, Double> sites = new LinkedHashMap<>();
+        shares.forEach((it, share) -> sites.merge(it.candidate.site(), share, Double::sum));
+        sites.remove("");
+        // The application's routing rules may keep the calls with failing local instances. While
+        // there are such instances, a failover is therefore reported only once a call has left.
+        if (sites.isEmpty() || !hasLeftSite && instances.levels(nowNanos).get(0).site().isEmpty()) {
+            return Optional.empty();
+        }
+        long here = shares.keySet().stream().filter(it -> it.candidate.site().isEmpty()).count();
+        return Optional.of(new Failover((int) here, sites));
+    }
+}

@@ -1,0 +1,139 @@
+package io.gossipdiscovery.internal.balancer;
+
+import static io.gossipdiscovery.internal.balancer.BalancerFixture.healthy;
+import static io.gossipdiscovery.internal.balancer.BalancerFixture.lastResort;
+import static io.gossipdiscovery.internal.balancer.BalancerFixture.share;
+import static io.gossipdiscovery.internal.balancer.BalancerFixture.standby;
+import static io.gossipdiscovery.internal.balancer.ConnectionFailure.REFUSED;
+import static io.gossipdiscovery.internal.balancer.Outcome.ERROR;
+import static io.gossipdiscovery.internal.balancer.Outcome.SUCCESS;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+class InstanceTableTest {
+    private final BalancerFixture stock = new BalancerFixture();
+
+    @Test
+    void eachOfferIsWiderThanTheOneBefore() {
+        stock.list(healthy("a"), healthy("b"), standby("us"), lastResort("doubtful"));
+        stock.failToConnect(REFUSED, "b");
+
+        assertThat(stock.offer(Offer.PREFERRED)).containsExactly("a");
+        assertThat(stock.offer(Offer.CONNECTABLE)).containsExactly("a", "us", "doubtful");
+        assertThat(stock.offer(Offer.ALL)).containsExactly("a", "b", "us", "doubtful");
+    }
+
+    @Test
+    void anOfferIsTheSameObjectUntilItChanges() {
+        stock.list(healthy("a"), healthy("b"));
+        List<String> before = stock.offer(Offer.PREFERRED);
+
+        stock.call(100);
+
+        assertThat(stock.offer(Offer.PREFERRED)).isSameAs(before);
+    }
+
+    @Test
+    void nothingEjectedOrFailingIsEnough() {
+        stock.list(healthy("good"), healthy("ejected"), healthy("failing"));
+        stock.failToConnect(REFUSED, "ejected");
+        IntStream.range(0, 7)
+                .forEach(i -> stock.balancer.start("failing", stock.now).end(ERROR, stock.now));
+
+        assertThat(isEnough()).isFalse();
+        assertThat(isEnough("ejected", "failing")).isFalse();
+        assertThat(isEnough("ejected", "failing", "good")).isTrue();
+    }
+
+    @Test
+    void callsReturnAlthoughASubsetOfTheWiderOfferHasOnlyStandbyInstances() {
+        stock.list(healthy("eu"), standby("us"));
+        callLastOfOffer(100, ERROR);
+        assertThat(share(callLastOfOffer(2000, ERROR), "eu")).isCloseTo(0.005, within(0.001));
+
+        callLastOfOffer(3000, SUCCESS);
+
+        assertThat(callLastOfOffer(100, SUCCESS)).containsOnly("eu");
+    }
+
+    /** Makes calls with a rule that leaves only the last instance of each offer. */
+    private List<String> callLastOfOffer(int count, Outcome outcomeHere) {
+        List<String> called = new ArrayList<>();
+        while (called.size() < count) {
+            Call<String> call =
+                    Stream.of(Offer.values())
+                            .map(stock::offer)
+                            .map(it -> it.subList(it.size() - 1, it.size()))
+                            .flatMap(
+                                    it ->
+                                            stock
+                                                    .balancer
+                                                    .pickIfHealthy(it, List.of(), stock.now)
+                                                    .stream())
+                            .findFirst()
+                            .orElseThrow();
+            String host = call.start(stock.now).instance();
+            stock.pass(BalancerFixture.CALL_TIME);
+            call.end(host.equals("eu") ? outcomeHere : SUCCESS, stock.now);
+            called.add(host);
+        }
+        return called;
+    }
+
+    @Test
+    void theLastInstanceOfAnApiVersionIsOfferedAndCalledAlthoughItIsEjected() {
+        stock.list(
+                healthy("old-1").withApiVersion("1"),
+                healthy("old-2").withApiVersion("1"),
+                healthy("new").withApiVersion("2"));
+        stock.failToConnect(REFUSED, "old-2", "new");
+
+        assertThat(stock.offer(Offer.PREFERRED)).containsExactly("old-1", "new");
+        assertThat(stock.offer(Offer.CONNECTABLE)).containsExactly("old-1", "new");
+        assertThat(choose("new")).isEqualTo("new");
+        assertThat(stock.call(10)).containsOnly("old-1");
+    }
+
+    @Test
+    void anInstanceThatIsListedTwiceGetsTwiceTheCalls() {
+        stock.list(healthy("a"), healthy("b"));
+
+        List<String> chosen = Stream.generate(() -> choose("a", "a", "b")).limit(30).toList();
+
+        assertThat(Collections.frequency(chosen, "a")).isEqualTo(20);
+    }
+
+    @Test
+    void anInstanceThatIsNoCandidateCountsAsHealthyAndCanBeEjected() {
+        stock.list(standby("us"));
+        assertThat(choose("us", "added")).isEqualTo("added");
+
+        stock.failToConnect(REFUSED, "added");
+
+        assertThat(choose("us", "added")).isEqualTo("us");
+    }
+
+    @Test
+    void aCopyOfAnInstanceIsRecognizedByItsAddress() {
+        stock.list(healthy("a"), standby("us"));
+
+        assertThat(Stream.generate(() -> choose("US", "A")).limit(10)).containsOnly("A");
+    }
+
+    private boolean isEnough(String... left) {
+        return stock.balancer.pickIfHealthy(List.of(left), List.of(), stock.now).isPresent();
+    }
+
+    private String choose(String... left) {
+        return stock.balancer.pick(List.of(left), List.of(), stock.now).orElseThrow().instance();
+    }
+}
