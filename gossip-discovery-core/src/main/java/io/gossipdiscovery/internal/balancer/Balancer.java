@@ -20,8 +20,9 @@ import java.util.function.Function;
  *
  * <pre>{@code
  * balancer.update(candidates, now);
- * Call<T> call = balancer.pick(tried, now).orElseThrow().start(now);
- * // Send the request to call.instance().
+ * T instance = balancer.pick(tried, now).orElseThrow();
+ * Call<T> call = balancer.start(instance, now);
+ * // Send the request to the instance.
  * call.end(outcome, now);
  * }</pre>
  *
@@ -30,8 +31,7 @@ import java.util.function.Function;
  * cost does not depend on the number of instances while the first priority is healthy.
  *
  * <p>This class does no I/O, and has no clock or thread: each {@code nowNanos} is the current time
- * on one monotonic clock, such as {@link System#nanoTime}. It is thread-safe, and its lock guards
- * all of its parts.
+ * on one monotonic clock, such as {@link System#nanoTime}. Thread-safe.
  *
  * @param <T> the type in which the HTTP or RPC client describes an instance
  */
@@ -68,11 +68,6 @@ public final class Balancer<T> {
         reporter = new Reporter(instances);
     }
 
-    /** Creates an adaptive balancer with the default ejection time. */
-    public static <T> Balancer<T> create(Function<T, Target> targetOf, DoubleSupplier random) {
-        return new Balancer<>(targetOf, random, DEFAULT_EJECTION_TIME, true);
-    }
-
     /** Replaces the instances of the service. Those that stay keep their statistics. */
     public synchronized void update(List<Candidate<T>> latest, long nowNanos) {
         instances.update(latest, nowNanos);
@@ -87,13 +82,14 @@ public final class Balancer<T> {
     }
 
     /**
-     * Picks one of all instances.
+     * Picks one of all instances. A pick counts as a call only once it is {@linkplain #start
+     * started}, because clients may discard it.
      *
      * @param tried the instances to which earlier attempts of the same request went. They are
      *     avoided if possible, but a retry never starts a failover
-     * @return a call that has not started yet, or empty if there is no instance
+     * @return empty if there is no instance
      */
-    public synchronized Optional<Call<T>> pick(Collection<Target> tried, long nowNanos) {
+    public synchronized Optional<T> pick(Collection<Target> tried, long nowNanos) {
         return pick(offer(Offer.ALL, nowNanos), tried, nowNanos);
     }
 
@@ -102,44 +98,46 @@ public final class Balancer<T> {
      * #offer}. An instance that is listed twice gets twice as many calls, and one that was not
      * passed to {@link #update} counts as healthy.
      */
-    public synchronized Optional<Call<T>> pick(
-            List<T> left, Collection<Target> tried, long nowNanos) {
+    public synchronized Optional<T> pick(List<T> left, Collection<Target> tried, long nowNanos) {
         if (left.isEmpty()) {
             return Optional.empty();
         }
         Member<T> chosen = priorities.choose(instances.levelsOf(left, nowNanos), tried, nowNanos);
-        return Optional.of(new Call<>(this, chosen, left.size() == 1));
+        return Optional.of(chosen.candidate().instance());
     }
 
     /**
      * Picks one of these instances, provided that one is healthy or is due for a recovery trial. If
      * the result is empty, apply the routing rules to a wider {@link Offer}.
      */
-    public synchronized Optional<Call<T>> pickIfHealthy(
+    public synchronized Optional<T> pickIfHealthy(
             List<T> left, Collection<Target> tried, long nowNanos) {
         return priorities
                 .chooseIfHealthy(instances.levelsOf(left, nowNanos), tried, nowNanos)
-                .map(chosen -> new Call<>(this, chosen, left.size() == 1));
+                .map(chosen -> chosen.candidate().instance());
     }
 
-    /** Starts a call to an instance that the application has chosen itself. */
+    /** Records the start of a call. The application may have chosen the instance itself. */
     public synchronized Call<T> start(T instance, long nowNanos) {
-        return new Call<>(this, instances.memberOf(instance, nowNanos), false).start(nowNanos);
-    }
-
-    synchronized void started(Call<T> call, long nowNanos) {
-        instances.start(call, nowNanos);
+        InstanceRecord record = instances.memberOf(instance, nowNanos).record();
+        Call<T> call = new Call<>(this, instance, record, nowNanos);
+        instances.start(call);
         recentCalls.markInUse(nowNanos);
         reporter.callStarted(call.record, nowNanos);
+        return call;
     }
 
     synchronized void ended(
-            Call<T> call, Outcome outcome, @Nullable ConnectionFailure failure, long nowNanos) {
-        if (!call.isOpen) {
+            Call<T> call, Outcome reported, @Nullable ConnectionFailure failure, long nowNanos) {
+        if (call.hasEnded) {
             return;
         }
-        call.isOpen = false;
+        call.hasEnded = true;
         InstanceRecord record = call.record;
+        // A call that is cancelled long before a response is due has not timed out. For example,
+        // Mono.zip cancels its other calls as soon as one fails.
+        boolean isEarly = failure == null && record.group.isEarly(nowNanos - call.startNanos);
+        Outcome outcome = isEarly && reported == Outcome.TIMEOUT ? Outcome.ABANDONED : reported;
         if (outcome != Outcome.ABANDONED) {
             recentCalls.add(outcome.isFault(), nowNanos);
         } else if (record.group.isHanging(nowNanos - call.startNanos)) {

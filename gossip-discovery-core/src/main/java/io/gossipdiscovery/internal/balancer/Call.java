@@ -1,14 +1,11 @@
 package io.gossipdiscovery.internal.balancer;
 
-import io.gossipdiscovery.internal.balancer.PriorityLevel.Member;
-
 /**
- * One request to an instance, from the pick to its outcome. A pick that leads to no request is
- * simply dropped.
+ * A request in progress, whose outcome must be reported through one of the {@code end} methods.
  *
- * <p>The outcome may be reported on any thread, and only the first report after the start counts. A
- * call that never ends stops counting as running after 10 seconds, or after ten times the usual
- * duration of a call if that is longer.
+ * <p>The outcome may be reported on any thread, and only the first report counts. A call that never
+ * ends stops counting as running after 10 seconds, or after ten times the usual duration of a call
+ * if that is longer.
  *
  * @param <T> the type that describes an instance
  */
@@ -17,30 +14,18 @@ public final class Call<T> {
     private final T instance;
 
     final InstanceRecord record;
+    final long startNanos;
+    boolean hasEnded;
 
-    /** Whether the application's routing rules, such as sticky sessions, left no other instance. */
-    final boolean isPinned;
-
-    long startNanos;
-
-    /** Whether the call has started, and its outcome has not been reported. */
-    boolean isOpen;
-
-    Call(Balancer<T> balancer, Member<T> chosen, boolean isPinned) {
+    Call(Balancer<T> balancer, T instance, InstanceRecord record, long startNanos) {
         this.balancer = balancer;
-        this.instance = chosen.candidate().instance();
-        this.record = chosen.record();
-        this.isPinned = isPinned;
+        this.instance = instance;
+        this.record = record;
+        this.startNanos = startNanos;
     }
 
     public T instance() {
         return instance;
-    }
-
-    /** Reports that the request is being sent, and returns this call. Report that only once. */
-    public Call<T> start(long nowNanos) {
-        balancer.started(this, nowNanos);
-        return this;
     }
 
     /** Reports how the call has ended. */

@@ -108,7 +108,7 @@ final class ConcurrencyLimiter {
         if (outcome == Outcome.SUCCESS) {
             adaptLimit(duration);
             adaptBaseline(nowNanos);
-        } else if (outcome.isUnanswered()
+        } else if (outcome == Outcome.TIMEOUT
                 && duration > averageNanos
                 && duration < NEAR_TIMEOUT_FACTOR * averageNanos) {
             limit = (limit + MIN_LIMIT) / 2;

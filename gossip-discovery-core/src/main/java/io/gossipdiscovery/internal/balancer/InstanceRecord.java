@@ -85,13 +85,6 @@ final class InstanceRecord {
         roundRobinCounter = (int) (random.getAsDouble() * Short.MAX_VALUE);
     }
 
-    void start(Call<?> call, long nowNanos) {
-        call.startNanos = nowNanos;
-        call.isOpen = true;
-        limiter.start(call);
-        startedCalls.increment(nowNanos);
-    }
-
     void end(Call<?> call, Outcome outcome, long nowNanos) {
         long duration = Math.max(0, nowNanos - call.startNanos);
         boolean isSuccess = outcome == Outcome.SUCCESS;
@@ -99,12 +92,7 @@ final class InstanceRecord {
         if (!detector.isOutlier()) {
             outlierSinceNanos = nowNanos;
         }
-        // If routing rules such as sticky sessions forced the call to this instance, do not count a
-        // response such as HTTP 404 against it. The other instances get different requests, so
-        // having more 404s than they do does not make it an outlier.
-        if (!call.isPinned || outcome != Outcome.DECLINED) {
-            detector.add(isSuccess, isSlow, nowNanos);
-        }
+        detector.add(isSuccess, isSlow, nowNanos);
         limiter.end(call, outcome, nowNanos);
         if (isSuccess) {
             group.addSuccess(duration, nowNanos);

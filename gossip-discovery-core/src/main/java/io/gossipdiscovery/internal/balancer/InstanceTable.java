@@ -76,7 +76,7 @@ final class InstanceTable<T> {
         }
         for (InstanceRecord gone : before.values()) {
             gone.isGone = true;
-            gone.detector.leaveGroup();
+            gone.detector.addToGroup(-1);
             ejections.end(gone, nowNanos);
         }
         groups.values().retainAll(Set.copyOf(records().stream().map(it -> it.group).toList()));
@@ -131,11 +131,12 @@ final class InstanceTable<T> {
         return new Member<>(record.candidate.withInstance(instance), record);
     }
 
-    void start(Call<T> call, long nowNanos) {
-        call.record.start(call, nowNanos);
+    void start(Call<T> call) {
+        call.record.limiter.start(call);
+        call.record.startedCalls.increment(call.startNanos);
         Candidate<?> called = call.record.candidate;
         if (called.priority() == Priority.STANDBY || !called.site().isEmpty()) {
-            standbyCallNanos = nowNanos;
+            standbyCallNanos = call.startNanos;
         }
     }
 

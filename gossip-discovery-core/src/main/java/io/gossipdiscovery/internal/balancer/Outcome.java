@@ -5,13 +5,11 @@ public enum Outcome {
     /** The instance has done the work, as with HTTP status 2xx. */
     SUCCESS,
     /**
-     * The instance has answered without doing the work, as with HTTP status 302 or 404. An instance
-     * is penalized only if it declines more often than the service's other instances. This outcome
-     * never causes a failover.
+     * The instance has answered without doing the work, as with HTTP status 302, 404 or 429. An
+     * instance is penalized only if it declines more often than the service's other instances. This
+     * outcome never causes a failover.
      */
     DECLINED,
-    /** The call exceeds a quota, as with HTTP status 429. It causes no failover. */
-    THROTTLED,
     /** The instance has answered with an error such as HTTP status 500, or the call broke off. */
     ERROR,
     /** The caller has stopped waiting, because of a timeout or a time limiter. */
@@ -27,9 +25,7 @@ public enum Outcome {
         if (status >= 500) {
             return ERROR;
         }
-        if (status == 429) {
-            return THROTTLED;
-        }
+
         return status < 300 || status == 304 ? SUCCESS : DECLINED;
     }
 

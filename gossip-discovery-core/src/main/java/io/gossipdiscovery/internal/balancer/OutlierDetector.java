@@ -150,13 +150,11 @@ final class OutlierDetector {
     }
 
     private void count(boolean isSuccess, boolean isBad, long nowNanos) {
-        leaveGroup();
+        addToGroup(-1);
         calls += 1 - calls / MEMORY;
         badCalls += (isBad ? 1 : 0) - badCalls / MEMORY;
         failedCalls += (isSuccess ? 0 : 1) - failedCalls / MEMORY;
-        group.calls += calls;
-        group.badCalls += badCalls;
-        group.failedCalls += failedCalls;
+        addToGroup(1);
         recentCalls.increment(nowNanos);
         group.recentCalls.increment(nowNanos);
         if (isBad) {
@@ -165,10 +163,13 @@ final class OutlierDetector {
         }
     }
 
-    /** Subtracts this instance's call counts from the totals in its {@link SiblingBaseline}. */
-    void leaveGroup() {
-        group.calls -= calls;
-        group.badCalls -= badCalls;
-        group.failedCalls -= failedCalls;
+    /**
+     * Adds this instance's counts to the totals of its siblings, or subtracts them if the sign is
+     * -1.
+     */
+    void addToGroup(int sign) {
+        group.calls += sign * calls;
+        group.badCalls += sign * badCalls;
+        group.failedCalls += sign * failedCalls;
     }
 }

@@ -67,6 +67,11 @@ final class SiblingBaseline {
         return usualLog;
     }
 
+    /** Returns whether a call has run for less than half the time that a typical success takes. */
+    boolean isEarly(long durationNanos) {
+        return usualNanos > 0 && 2.0 * durationNanos < Math.exp(usualLog);
+    }
+
     /** Returns the duration above which an answer is slow. */
     double slowNanos() {
         return SLOW_FACTOR * usualNanos;

@@ -97,7 +97,7 @@ final class BalancerFixture {
     }
 
     Call<String> pick(String... tried) {
-        return balancer.pick(targets(tried), now).orElseThrow().start(now);
+        return balancer.start(balancer.pick(targets(tried), now).orElseThrow(), now);
     }
 
     /** Makes one call after the other, and returns their hosts. */

@@ -64,10 +64,10 @@ class BalancerTest {
         stock.list(healthy("a"));
         stock.call(1);
 
-        Call<String> call = stock.balancer.pick(List.of(), stock.now).orElseThrow();
+        String picked = stock.balancer.pick(List.of(), stock.now).orElseThrow();
         assertThat(stock.statistics("a").running()).isZero();
 
-        call.start(stock.now);
+        stock.balancer.start(picked, stock.now);
         assertThat(stock.statistics("a").running()).isOne();
     }
 
@@ -89,7 +89,7 @@ class BalancerTest {
         "304, SUCCESS",
         "302, DECLINED",
         "404, DECLINED",
-        "429, THROTTLED",
+        "429, DECLINED",
         "502, ERROR",
         "503, ERROR"
     })

@@ -48,8 +48,16 @@ class ConcurrencyLimiterTest {
         assertThat(respond(200, SUCCESS, 30)).containsOnly(false);
     }
 
+    @Test
+    void timeoutsTakeBackTheRoomThatAHigherBaselineHasGiven() {
+        respond(200, SUCCESS, 30);
+        respond(2, Outcome.TIMEOUT, 100);
+
+        assertThat(respond(200, SUCCESS, 30)).containsOnly(false);
+    }
+
     @ParameterizedTest
-    @CsvSource({"THROTTLED, 20", "ERROR, 20", "TIMEOUT, 1000", "ABANDONED, 2"})
+    @CsvSource({"DECLINED, 20", "ERROR, 20", "TIMEOUT, 1000", "ABANDONED, 20"})
     void failuresThatDoNotPointToTheLoadLeaveTheRoom(Outcome outcome, int millis) {
         assertThat(respond(20, outcome, millis)).containsOnly(true);
     }

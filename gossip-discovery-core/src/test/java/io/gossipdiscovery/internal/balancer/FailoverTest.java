@@ -40,7 +40,8 @@ class FailoverTest {
     private final Sites eu = new Sites(1);
     private final Router router = Router.create();
     private final Balancer<Instance> balancer =
-            Balancer.create(Target::of, new Random(1)::nextDouble);
+            new Balancer<>(
+                    Target::of, new Random(1)::nextDouble, Balancer.DEFAULT_EJECTION_TIME, true);
     private long now;
 
     private final CatalogKeeper node = new CatalogKeeper();
@@ -217,7 +218,7 @@ class FailoverTest {
         List<String> hosts = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             update();
-            Call<Instance> call = balancer.pick(List.of(), now).orElseThrow().start(now);
+            Call<Instance> call = balancer.start(balancer.pick(List.of(), now).orElseThrow(), now);
             Instance chosen = call.instance();
             now += millis.applyAsInt(chosen.host()) * MILLI;
             call.end(fails.test(chosen.host()) ? Outcome.ERROR : Outcome.SUCCESS, now);

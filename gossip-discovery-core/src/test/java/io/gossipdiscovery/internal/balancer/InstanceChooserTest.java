@@ -4,7 +4,6 @@ import static io.gossipdiscovery.internal.balancer.BalancerFixture.healthy;
 import static io.gossipdiscovery.internal.balancer.BalancerFixture.share;
 import static io.gossipdiscovery.internal.balancer.BalancerFixture.target;
 import static io.gossipdiscovery.internal.balancer.ConnectionFailure.REFUSED;
-import static io.gossipdiscovery.internal.balancer.Outcome.DECLINED;
 import static io.gossipdiscovery.internal.balancer.Outcome.ERROR;
 import static io.gossipdiscovery.internal.balancer.Outcome.SUCCESS;
 
@@ -109,21 +108,6 @@ class InstanceChooserTest {
         stock.answer(ERROR, "a");
 
         assertThat(share(stock.call(300), "a")).isLessThan(0.05);
-    }
-
-    @Test
-    void aSessionWhoseRequestsAreDeclinedDoesNotAccuseItsInstance() {
-        for (int i = 0; i < 10_000; i++) {
-            String host = i % 2 == 0 ? "a" : "b";
-            stock.balancer
-                    .pick(List.of(host), List.of(), stock.now)
-                    .orElseThrow()
-                    .start(stock.now)
-                    .end(host.equals("a") ? DECLINED : SUCCESS, stock.now);
-            stock.pass(BalancerFixture.CALL_TIME);
-        }
-
-        assertThat(stock.events()).isEmpty();
     }
 
     @Test

@@ -69,7 +69,7 @@ class InstanceTableTest {
     private List<String> callLastOfOffer(int count, Outcome outcomeHere) {
         List<String> called = new ArrayList<>();
         while (called.size() < count) {
-            Call<String> call =
+            String host =
                     Stream.of(Offer.values())
                             .map(stock::offer)
                             .map(it -> it.subList(it.size() - 1, it.size()))
@@ -81,7 +81,7 @@ class InstanceTableTest {
                                                     .stream())
                             .findFirst()
                             .orElseThrow();
-            String host = call.start(stock.now).instance();
+            Call<String> call = stock.balancer.start(host, stock.now);
             stock.pass(BalancerFixture.CALL_TIME);
             call.end(host.equals("eu") ? outcomeHere : SUCCESS, stock.now);
             called.add(host);
@@ -134,6 +134,6 @@ class InstanceTableTest {
     }
 
     private String choose(String... left) {
-        return stock.balancer.pick(List.of(left), List.of(), stock.now).orElseThrow().instance();
+        return stock.balancer.pick(List.of(left), List.of(), stock.now).orElseThrow();
     }
 }

@@ -51,7 +51,7 @@ class PriorityChooserTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"DECLINED", "THROTTLED", "ABANDONED"})
+    @EnumSource(names = {"DECLINED", "ABANDONED"})
     void a4xxOrAClientThatHangsUpNeverCausesAFailover(Outcome outcome) {
         stock.answer(outcome, "eu");
 
@@ -65,6 +65,15 @@ class PriorityChooserTest {
 
         assertThat(stock.call(7)).containsOnly("eu");
         assertThat(share(stock.call(100), "us")).isGreaterThanOrEqualTo(0.99);
+    }
+
+    @Test
+    void callsThatAreCancelledLongBeforeAnAnswerIsDueCauseNoFailover() {
+        stock.call(20);
+        stock.answerAtOnce("eu");
+        stock.answer(Outcome.TIMEOUT, "eu");
+
+        assertThat(stock.call(1000)).containsOnly("eu");
     }
 
     @Test

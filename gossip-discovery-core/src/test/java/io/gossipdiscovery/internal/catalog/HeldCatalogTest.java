@@ -184,7 +184,8 @@ class HeldCatalogTest {
 
     @Test
     void anEjectionOutlastsAChangeOfTheHolderButNotANewRegistration() {
-        Balancer<Instance> balancer = Balancer.create(Target::of, () -> 0);
+        Balancer<Instance> balancer =
+                new Balancer<>(Target::of, () -> 0, Balancer.DEFAULT_EJECTION_TIME, true);
         balancer.update(candidates(holder(B, copy(DB, 1))), 0);
         balancer.start(DB, 0).end(ConnectionFailure.REFUSED, 0);
 

@@ -114,7 +114,12 @@ class RouterTest {
 
     @Test
     void aCallerExplainsItsEjectionsUntilANewProcessHasTheAddress() {
-        Balancer<Instance> balancer = Balancer.create(Target::of, new Random(1)::nextDouble);
+        Balancer<Instance> balancer =
+                new Balancer<>(
+                        Target::of,
+                        new Random(1)::nextDouble,
+                        Balancer.DEFAULT_EJECTION_TIME,
+                        true);
         add("up", "up");
         balancer.update(route().candidates(it -> it), 0);
         balancer.start(cart(0), 0).end(REFUSED, 0);

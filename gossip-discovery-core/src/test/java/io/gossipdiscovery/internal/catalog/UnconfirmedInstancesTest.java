@@ -40,7 +40,8 @@ class UnconfirmedInstancesTest {
     private final Map<String, Result> ports = new HashMap<>();
     private long now = Long.MAX_VALUE - 5;
     private int checks;
-    private final Balancer<String> balancer = Balancer.create(it -> new Target(it, 1), () -> 0);
+    private final Balancer<String> balancer =
+            new Balancer<>(it -> new Target(it, 1), () -> 0, Balancer.DEFAULT_EJECTION_TIME, true);
     private boolean isCalling = true;
 
     UnconfirmedInstancesTest() {

@@ -61,7 +61,8 @@ class ProblemTrackerTest {
     private final List<NamedBalancer> balancers = new ArrayList<>();
     private final ProblemTracker tracker = new ProblemTracker(balancers);
     private final Balancer<Instance> balancer =
-            Balancer.create(Target::of, new Random(1)::nextDouble);
+            new Balancer<>(
+                    Target::of, new Random(1)::nextDouble, Balancer.DEFAULT_EJECTION_TIME, true);
     private final Subscription watch = watch("orders", balancer);
     private final Router router = Router.create();
     private final Map<Integer, Member> members = new TreeMap<>();
@@ -94,7 +95,7 @@ class ProblemTrackerTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SUCCESS", "DECLINED", "THROTTLED", "ABANDONED"})
+    @EnumSource(names = {"SUCCESS", "DECLINED", "ABANDONED"})
     void otherOutcomesAreNoFailures(Outcome outcome) {
         run(1);
 
@@ -421,9 +422,11 @@ class ProblemTrackerTest {
     private Optional<Call<Instance>> pick() {
         Route route = router.route(catalog, "orders");
         balancer.update(route.candidates(it -> it), now);
-        Optional<Call<Instance>> call = balancer.pick(List.of(), now);
-        call.ifPresentOrElse(it -> it.start(now), () -> balancer.foundNoInstance(now));
-        return call;
+        Optional<Instance> picked = balancer.pick(List.of(), now);
+        if (picked.isEmpty()) {
+            balancer.foundNoInstance(now);
+        }
+        return picked.map(it -> balancer.start(it, now));
     }
 
     private void pass(int seconds) {

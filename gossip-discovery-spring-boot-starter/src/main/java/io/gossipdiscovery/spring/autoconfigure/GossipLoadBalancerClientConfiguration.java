@@ -58,24 +58,24 @@ public final class GossipLoadBalancerClientConfiguration {
             Environment environment,
             ApplicationRouting routing,
             GossipDiscoveryProperties properties) {
-        ServiceBalancer caller =
+        ServiceBalancer balancer =
                 new ServiceBalancer(
                         serviceOf(environment), routing.router(), properties.loadBalancer());
-        routing.add(caller);
-        return caller;
+        routing.add(balancer);
+        return balancer;
     }
 
     @Bean("gossip.instanceLookup")
     InstanceLookup gossipInstanceLookup(
             NodeLifecycle node,
             ApplicationRouting routing,
-            ServiceBalancer caller,
+            ServiceBalancer balancer,
             ObjectProvider<RegistryMerger> merger,
             ApplicationContext context) {
         return new InstanceLookup(
                 node,
                 routing.client(),
-                caller,
+                balancer,
                 merger.getIfAvailable(),
                 LoadBalancerDefaults.replacedCacheTime(parentOf(context).getEnvironment()));
     }
@@ -98,13 +98,13 @@ public final class GossipLoadBalancerClientConfiguration {
     @Bean("gossip.callReporter")
     CallReporter gossipCallReporter(
             NodeLifecycle node,
-            ServiceBalancer caller,
+            ServiceBalancer balancer,
             ConnectionCheck check,
             ObjectProvider<ConnectRetry> connectRetry,
             LoadBalancerClientFactory loadBalancers) {
         return new CallReporter(
-                caller,
-                new CallLog(node, caller, check),
+                balancer,
+                new CallLog(node, balancer, check),
                 connectRetry.getIfAvailable(),
                 loadBalancers);
     }
@@ -135,8 +135,8 @@ public final class GossipLoadBalancerClientConfiguration {
                 GossipMeters meters,
                 MeterRegistry registry,
                 DiscoveryClient client,
-                ServiceBalancer caller) {
-            return meters.bindCalledService(registry, caller, client);
+                ServiceBalancer balancer) {
+            return meters.bindCalledService(registry, balancer, client);
         }
     }
 

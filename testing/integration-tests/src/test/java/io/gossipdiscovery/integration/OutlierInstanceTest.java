@@ -139,7 +139,7 @@ class OutlierInstanceTest {
                         .orElseThrow()
                         .balancer();
         long now = System.nanoTime();
-        return Stream.generate(() -> balancer.pick(List.of(), now).orElseThrow().instance())
+        return Stream.generate(() -> balancer.pick(List.of(), now).orElseThrow())
                 .limit(2)
                 .noneMatch(it -> it.getPort() == backend.port());
     }

@@ -112,7 +112,9 @@ interface Client {
             this.rule = rule;
             this.zone = zone;
             this.timeline = timeline;
-            balancer = Balancer.create(Endpoint::target, dice::fraction);
+            balancer =
+                    new Balancer<>(
+                            Endpoint::target, dice::fraction, Balancer.DEFAULT_EJECTION_TIME, true);
             node.checks().balancers().add(new PortChecks.NamedBalancer("orders", balancer));
         }
 
@@ -140,10 +142,10 @@ interface Client {
                     .or(() -> pick(Offer.CONNECTABLE, wish, tried))
                     .or(() -> balancer.pick(preferred, tried, now))
                     .or(() -> pick(Offer.ALL, wish, tried))
-                    .map(call -> attemptOf(call.start(now)));
+                    .map(it -> attemptOf(balancer.start(it, now)));
         }
 
-        private Optional<Call<Endpoint>> pick(Offer offer, Wish wish, List<Target> tried) {
+        private Optional<Endpoint> pick(Offer offer, Wish wish, List<Target> tried) {
             long now = timeline.nanos();
             return balancer.pick(rule.apply(balancer.offer(offer, now), wish), tried, now);
         }

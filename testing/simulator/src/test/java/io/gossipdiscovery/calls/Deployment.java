@@ -117,7 +117,12 @@ record Deployment(long seed, Layout layout, Clients clients, Trouble trouble) {
         /** It refuses connections, as a stopped process does. */
         REFUSES,
         /** Attempts to connect time out, as they do if its machine is gone. */
-        SILENT;
+        SILENT,
+        /**
+         * It is healthy, but its calls are cancelled at once, because a parallel call to another
+         * service has failed.
+         */
+        CANCELLED;
 
         boolean is4xx() {
             return this == ANSWERS_404 || this == ANSWERS_429;

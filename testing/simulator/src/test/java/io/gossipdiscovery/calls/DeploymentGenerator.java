@@ -11,6 +11,7 @@ import io.gossipdiscovery.calls.Deployment.Trouble;
 import io.gossipdiscovery.calls.Deployment.Victims;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -74,6 +75,13 @@ final class DeploymentGenerator {
                         SECONDS));
     }
 
+    /** Draws a healthy deployment whose callers cancel their calls for a minute. */
+    static Deployment withCancelledCalls(long seed) {
+        Deployment drawn = generate(seed);
+        Trouble trouble = new Trouble(0, Victims.EVERYBODY, Symptom.CANCELLED, 1, 60, SECONDS);
+        return new Deployment(seed, drawn.layout(), drawn.clients(), trouble);
+    }
+
     private Layout drawLayout() {
         int local = dice.whole(1, 8);
         int zones = dice.chance(0.3) ? Math.min(local, dice.whole(2, 3)) : 1;
@@ -114,7 +122,8 @@ final class DeploymentGenerator {
         if (hasStandby && (victims == Victims.FIRST_STANDBY || dice.chance(0.3))) {
             departed = dice.chance(0.4) ? layout.local() : dice.whole(1, layout.local());
         }
-        Symptom symptom = dice.oneOf(List.of(Symptom.values()));
+        Symptom symptom =
+                dice.oneOf(List.copyOf(EnumSet.complementOf(EnumSet.of(Symptom.CANCELLED))));
         boolean isPartial =
                 !symptom.preventsConnections()
                         && dice.chance(victims == Victims.EVERYBODY ? 0.8 : 0.3);

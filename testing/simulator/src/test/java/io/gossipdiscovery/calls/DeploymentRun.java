@@ -281,6 +281,7 @@ final class DeploymentRun {
                 case ANSWERS_429 -> new Response(Outcome.ofHttpStatus(429), atOnce);
                 case ANSWERS_502 -> new Response(Outcome.ofHttpStatus(502), atOnce);
                 case ANSWERS_503 -> new Response(Outcome.ofHttpStatus(503), atOnce);
+                case CANCELLED -> new Response(Outcome.TIMEOUT, timeline.now() + LOCAL_ROUND_TRIP);
                 case HANGS, REFUSES, SILENT -> timeout;
             };
         }

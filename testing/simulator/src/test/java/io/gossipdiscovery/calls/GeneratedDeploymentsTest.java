@@ -76,6 +76,17 @@ class GeneratedDeploymentsTest {
     }
 
     @Test
+    void noCallLeavesAHealthySiteBecauseOthersWereCancelled() {
+        Results<Deployment> cancelled =
+                Results.of(
+                        Results.seeds().limit(30),
+                        DeploymentGenerator::withCancelledCalls,
+                        it -> DeploymentRun.compare(it, 0));
+
+        assertThat(cancelled.describe(it -> it.ours().crossSiteAttempts > 0)).isEmpty();
+    }
+
+    @Test
     void aStandbyThatAnswers404DoesNotMakeAnIncidentMuchWorse() {
         Results<Deployment> unrouted =
                 Results.of(

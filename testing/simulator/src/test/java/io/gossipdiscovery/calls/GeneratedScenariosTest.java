@@ -72,7 +72,8 @@ class GeneratedScenariosTest {
                                 Collectors.groupingBy(
                                         it -> it.condition().getClass().getSimpleName(),
                                         TreeMap::new,
-                                        Collectors.averagingDouble(ScenarioRun::avoidableRatio)));
+                                        Collectors.collectingAndThen(
+                                                Collectors.toList(), ScenarioRun::avoidableRatio)));
 
         ratios.forEach(
                 (it, ratio) ->

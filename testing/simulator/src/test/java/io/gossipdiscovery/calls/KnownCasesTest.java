@@ -63,7 +63,9 @@ class KnownCasesTest {
 
         double ratio =
                 ScenarioRun.avoidableRatio(
-                        new Scenario(1, Service.of(3, 50), traffic, incident, condition, 240));
+                        List.of(
+                                new Scenario(
+                                        1, Service.of(3, 50), traffic, incident, condition, 240)));
 
         Results.printRow(condition.toString(), ratio);
         assertThat(ratio).isLessThanOrEqualTo(limit);

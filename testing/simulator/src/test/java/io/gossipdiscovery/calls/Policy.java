@@ -60,7 +60,9 @@ interface Policy {
         private final Timeline timeline;
 
         Production(Dice dice, Timeline timeline) {
-            this.balancer = Balancer.create(Server::target, dice::fraction);
+            this.balancer =
+                    new Balancer<>(
+                            Server::target, dice::fraction, Balancer.DEFAULT_EJECTION_TIME, true);
             this.timeline = timeline;
         }
 
@@ -74,9 +76,9 @@ interface Policy {
         @Override
         public Choice choose() {
             Call<Server> call =
-                    balancer.pick(List.of(), timeline.nanos())
-                            .orElseThrow()
-                            .start(timeline.nanos());
+                    balancer.start(
+                            balancer.pick(List.of(), timeline.nanos()).orElseThrow(),
+                            timeline.nanos());
             return new Choice(call.instance(), outcome -> call.end(outcome, timeline.nanos()));
         }
 

@@ -44,14 +44,19 @@ final class ScenarioRun {
     }
 
     /** Returns our failures as a ratio to round robin's, without those that need no fault. */
-    static double avoidableRatio(Scenario scenario) {
-        Comparison result = compare(scenario);
-        Tally healthy = new Tally();
-        for (int run = 1; run <= result.ours().runs; run++) {
-            new ScenarioRun(scenario.withoutFault(), run, Policy.RoundRobin::new, healthy).run();
+    static double avoidableRatio(List<Scenario> scenarios) {
+        double ours = 0;
+        double control = 0;
+        for (Scenario it : scenarios) {
+            Comparison result = compare(it);
+            Tally healthy = new Tally();
+            for (int run = 1; run <= result.ours().runs; run++) {
+                new ScenarioRun(it.withoutFault(), run, Policy.RoundRobin::new, healthy).run();
+            }
+            ours += result.ours().failedPercent() - healthy.failedPercent();
+            control += result.control().failedPercent() - healthy.failedPercent();
         }
-        return (result.ours().failedPercent() - healthy.failedPercent())
-                / (result.control().failedPercent() - healthy.failedPercent());
+        return ours / control;
     }
 
     void run() {

@@ -27,6 +27,7 @@ final class SimCaller {
     private final World world;
     private final ProblemTracker tracker;
     private final Map<String, Balancer<CatalogEntry>> balancers = new LinkedHashMap<>();
+    private final Map<String, Route> routes = new LinkedHashMap<>();
 
     SimCaller(NodeProcess process, List<String> services) {
         this.process = process;
@@ -34,8 +35,11 @@ final class SimCaller {
         tracker = new ProblemTracker(process.balancers());
         for (String service : services) {
             Balancer<CatalogEntry> balancer =
-                    Balancer.create(
-                            it -> Target.of(it.instance()), world.random.split()::nextDouble);
+                    new Balancer<>(
+                            it -> Target.of(it.instance()),
+                            world.random.split()::nextDouble,
+                            Balancer.DEFAULT_EJECTION_TIME,
+                            true);
             balancers.put(service, balancer);
             process.balancers().add(new PortChecks.NamedBalancer(service, balancer));
         }
@@ -58,7 +62,9 @@ final class SimCaller {
     Optional<Program> call(String service) {
         Balancer<CatalogEntry> balancer = Objects.requireNonNull(balancers.get(service));
         Route route = route(service);
-        balancer.update(route.candidates(), process.nanoTime());
+        if (routes.put(service, route) != route) {
+            balancer.update(route.candidates(), process.nanoTime());
+        }
         List<Target> tried = new ArrayList<>();
         Optional<Program> reached = attempt(balancer, tried);
         return reached.isPresent() || tried.isEmpty() ? reached : attempt(balancer, tried);
@@ -66,7 +72,8 @@ final class SimCaller {
 
     private Optional<Program> attempt(Balancer<CatalogEntry> balancer, List<Target> tried) {
         long now = process.nanoTime();
-        Call<CatalogEntry> call = balancer.pick(tried, now).map(it -> it.start(now)).orElse(null);
+        Call<CatalogEntry> call =
+                balancer.pick(tried, now).map(it -> balancer.start(it, now)).orElse(null);
         if (call == null) {
             balancer.foundNoInstance(now);
             return Optional.empty();

@@ -42,11 +42,10 @@ final class GossipSubchannelPicker extends SubchannelPicker {
     public PickResult pickSubchannel(PickSubchannelArgs args) {
         boolean isUnary = args.getMethodDescriptor().getType() == MethodType.UNARY;
         Balancer<Server> balancer = isUnary ? unaryCalls : streams;
-        Call<Server> call = balancer.pick(List.of(), System.nanoTime()).orElse(null);
-        if (call == null) {
+        Server server = balancer.pick(List.of(), System.nanoTime()).orElse(null);
+        if (server == null) {
             return PickResult.withNoResult(); // The call waits for the next picker.
         }
-        Server server = call.instance();
         PickResult result = server.pick(args);
         if (result.getSubchannel() == null) {
             return result;
@@ -59,7 +58,7 @@ final class GossipSubchannelPicker extends SubchannelPicker {
                     public ClientStreamTracer newClientStreamTracer(
                             ClientStreamTracer.StreamInfo info, Metadata headers) {
                         return isUnary
-                                ? new UnaryTracer(call, info.getCallOptions().getDeadline())
+                                ? new UnaryTracer(server, info.getCallOptions().getDeadline())
                                 : new StreamTracer(server);
                     }
                 });
@@ -70,9 +69,9 @@ final class GossipSubchannelPicker extends SubchannelPicker {
         private final @Nullable Deadline deadline;
         private final Context context = Context.current();
 
-        UnaryTracer(Call<Server> picked, @Nullable Deadline deadline) {
+        UnaryTracer(Server server, @Nullable Deadline deadline) {
             this.deadline = deadline;
-            call = picked.start(System.nanoTime());
+            call = unaryCalls.start(server, System.nanoTime());
         }
 
         @Override
@@ -121,7 +120,6 @@ final class GossipSubchannelPicker extends SubchannelPicker {
     private static Outcome outcomeOf(Status.Code code) {
         return switch (code) {
             case OK -> Outcome.SUCCESS;
-            case RESOURCE_EXHAUSTED -> Outcome.THROTTLED;
             case DEADLINE_EXCEEDED -> Outcome.TIMEOUT;
             case CANCELLED -> Outcome.ABANDONED;
             case UNAVAILABLE, UNKNOWN, INTERNAL, DATA_LOSS, UNIMPLEMENTED -> Outcome.ERROR;

@@ -81,12 +81,12 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
      * counts its callable instances.
      */
     public Gauge bindCalledService(
-            MeterRegistry registry, ServiceBalancer caller, DiscoveryClient client) {
-        String service = caller.service();
-        called.put(service, caller);
+            MeterRegistry registry, ServiceBalancer balancer, DiscoveryClient client) {
+        String service = balancer.service();
+        called.put(service, balancer);
         updateSites();
         for (boolean isSlow : List.of(false, true)) {
-            gauge("gossip.outlier.instances", running -> countOutliers(caller, isSlow))
+            gauge("gossip.outlier.instances", running -> countOutliers(balancer, isSlow))
                     .tags(SERVICE, service, "reason", isSlow ? "slow" : "failing")
                     .description(
                             "Instances that answer this application worse than their siblings, beyond"

@@ -87,9 +87,9 @@ public final class SiteMeters {
         return gauges;
     }
 
-    private List<Gauge> registerService(String service, ServiceBalancer caller) {
+    private List<Gauge> registerService(String service, ServiceBalancer balancer) {
         return List.of(
-                gauge("gossip.failover.share", catalog -> share(caller, catalog))
+                gauge("gossip.failover.share", catalog -> share(balancer, catalog))
                         .tag("gossip.service", service)
                         .description(
                                 "Part of this application's calls that go to other sites, from 0 to"
@@ -97,8 +97,8 @@ public final class SiteMeters {
                         .register(registry));
     }
 
-    private static double share(ServiceBalancer caller, Catalog catalog) {
-        return caller.failover(catalog, System.nanoTime()).stream()
+    private static double share(ServiceBalancer balancer, Catalog catalog) {
+        return balancer.failover(catalog, System.nanoTime()).stream()
                 .flatMap(it -> it.shares().values().stream())
                 .mapToDouble(it -> it)
                 .sum();

@@ -54,13 +54,13 @@ public final class CallLog {
     /** The port checks that the node was last told about. */
     private volatile List<CheckRequest> wantedChecks = List.of();
 
-    public CallLog(NodeLifecycle node, ServiceBalancer balancer, ConnectionCheck connection) {
+    public CallLog(NodeLifecycle node, ServiceBalancer instances, ConnectionCheck connection) {
         this.node = node;
-        this.service = balancer.service();
-        this.balancer = balancer.balancer();
+        this.service = instances.service();
+        this.balancer = instances.balancer();
         this.named =
                 new PortChecks.NamedBalancer(
-                        service, this.balancer, it -> check(it, balancer, connection));
+                        service, this.balancer, it -> check(it, instances, connection));
     }
 
     private boolean check(

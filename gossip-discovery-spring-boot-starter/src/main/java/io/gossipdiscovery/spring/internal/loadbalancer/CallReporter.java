@@ -40,8 +40,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     private final CallLog log;
     private final @Nullable ConnectRetry connectRetry;
     private final LoadBalancerClientFactory loadBalancers;
-    private final CallsByRequest picks = new CallsByRequest();
-    private final CallsByRequest running = new CallsByRequest();
+    private final RunningCalls running = new RunningCalls();
 
     /**
      * Creates the reporter for one service.
@@ -69,11 +68,6 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     @Override
     public void onStart(Request<Object> request) {}
 
-    /** Keeps a pick until Spring reports that its request is being sent. */
-    void picked(Request<?> request, Call<ServiceInstance> call) {
-        picks.put(request, call);
-    }
-
     @Override
     public void onStartRequest(
             Request<Object> request, @Nullable Response<ServiceInstance> chosen) {
@@ -88,20 +82,13 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
                 new GatewayAttempts.Attempt(
                         service.service(), loadBalancers, this, request, instance),
                 ServiceBalancer.targetOf(instance));
-        Call<ServiceInstance> pick = picks.remove(request);
         if (isWebSocket(request)) {
             // Do not track a WebSocket as a call: it lasts until the user disconnects, and the
             // gateway does not report whether it could connect. Open a test connection to the
             // instance instead.
             balancer.requestCheck(instance, now);
         } else {
-            // There is no pick if the application has its own load balancer.
-
-            running.put(
-                    request,
-                    pick != null && pick.instance() == instance
-                            ? pick.start(now)
-                            : balancer.start(instance, now));
+            running.put(request, balancer.start(instance, now));
         }
         log.update();
     }

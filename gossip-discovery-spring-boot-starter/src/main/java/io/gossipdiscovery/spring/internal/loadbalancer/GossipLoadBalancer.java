@@ -1,7 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.Offer;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
@@ -118,24 +117,23 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
 
     private Mono<List<ServiceInstance>> choose(Question question) {
         Mono<Void> update = updateWithoutRules;
-        Mono<Optional<Call<ServiceInstance>>> picked =
+        Mono<Optional<ServiceInstance>> picked =
                 update == null
                         ? applyRules(question, Offer.PREFERRED)
                                 .flatMap(left -> pickOrWiden(question, left))
                         : update.then(Mono.fromSupplier(() -> pickOfAll(question)));
         return picked.map(
-                call -> {
-                    call.ifPresent(it -> reporter.picked(question.request, it));
+                instance -> {
                     reporter.follow();
-                    return call.map(it -> List.of(it.instance())).orElse(List.of());
+                    return instance.map(List::of).orElse(List.of());
                 });
     }
 
-    private Optional<Call<ServiceInstance>> pickOfAll(Question question) {
+    private Optional<ServiceInstance> pickOfAll(Question question) {
         return pick(question, lookup.offer(Offer.ALL, question.staysInSite));
     }
 
-    private Optional<Call<ServiceInstance>> pick(Question question, List<ServiceInstance> left) {
+    private Optional<ServiceInstance> pick(Question question, List<ServiceInstance> left) {
         return service.balancer().pick(left, question.tried, System.nanoTime());
     }
 
@@ -144,11 +142,11 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
      * none of them is healthy, the chain gets all instances that accept connections, and if none
      * pass at all, it gets every instance.
      */
-    private Mono<Optional<Call<ServiceInstance>>> pickOrWiden(
+    private Mono<Optional<ServiceInstance>> pickOrWiden(
             Question question, List<ServiceInstance> preferred) {
-        var call = service.balancer().pickIfHealthy(preferred, question.tried, System.nanoTime());
-        if (call.isPresent()) {
-            return Mono.just(call);
+        var picked = service.balancer().pickIfHealthy(preferred, question.tried, System.nanoTime());
+        if (picked.isPresent()) {
+            return Mono.just(picked);
         }
         return ifWider(question, Offer.CONNECTABLE, Offer.PREFERRED)
                 .filter(left -> !left.isEmpty())

@@ -226,7 +226,8 @@ class OutlierReportTest {
     /** Makes calls for some seconds. The good instances answer in 40 ms. */
     private void call(int seconds, Consumer<Call<ServiceInstance>> answerOfBad) {
         for (int i = 0; i < seconds * CALLS_PER_SECOND; i++) {
-            Call<ServiceInstance> call = balancer.pick(List.of(), now).orElseThrow().start(now);
+            Call<ServiceInstance> call =
+                    balancer.start(balancer.pick(List.of(), now).orElseThrow(), now);
             if (call.instance().getPort() == BAD) {
                 answerOfBad.accept(call);
             } else {

@@ -16,10 +16,14 @@ import org.springframework.cloud.client.loadbalancer.Request;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 
-class CallsByRequestTest {
+class RunningCallsTest {
     private final Balancer<ServiceInstance> balancer =
-            Balancer.create(it -> new Target(it.getHost(), it.getPort()), () -> 0);
-    private final CallsByRequest calls = new CallsByRequest();
+            new Balancer<>(
+                    it -> new Target(it.getHost(), it.getPort()),
+                    () -> 0,
+                    Balancer.DEFAULT_EJECTION_TIME,
+                    true);
+    private final RunningCalls calls = new RunningCalls();
 
     @Test
     void equalRequestsAreTwoCalls() {

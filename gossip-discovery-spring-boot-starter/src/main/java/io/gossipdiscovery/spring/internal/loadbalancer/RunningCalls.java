@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Maps each load balancer request to its call. Requests are referenced weakly, because some clients
- * never report the end of a call. Thread-safe.
+ * Maps each load balancer request to its running call. Requests are referenced weakly, because some
+ * clients never report the end of a call. Thread-safe.
  */
-final class CallsByRequest {
+final class RunningCalls {
     private final Map<Key, Call<ServiceInstance>> calls = new ConcurrentHashMap<>();
     private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
 
