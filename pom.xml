@@ -88,6 +88,7 @@
         <jfreechart.version>1.5.6</jfreechart.version>
         <batik.version>1.19</batik.version>
         <archunit.version>1.5.0</archunit.version>
+        <pcollections.version>5.0.0</pcollections.version>
         <dnsjava.version>3.7.1</dnsjava.version>
         <!-- The last that runs on JDK 17. -->
         <error-prone.version>2.42.0</error-prone.version>

@@ -43,6 +43,12 @@
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-api</artifactId>
         </dependency>
+        <!-- Lets successive snapshots of the catalog share what has not changed. -->
+        <dependency>
+            <groupId>org.pcollections</groupId>
+            <artifactId>pcollections</artifactId>
+            <version>${pcollections.version}</version>
+        </dependency>
         <!-- Annotations alone: what may be null. -->
         <dependency>
             <groupId>org.jspecify</groupId>

@@ -220,7 +220,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void theCatalogAndTheBalancerHaveNoClockNoThreadAndNoLibrary() {
+    void theCatalogAndTheBalancerHaveNoClockNoThreadAndNoIo() {
         noClasses()
                 .that()
                 .resideInAnyPackage("..internal.catalog", "..internal.balancer")
@@ -231,7 +231,8 @@ class ArchitectureTest {
                 .haveNameMatching(".*(Thread|Executor|Random|Clock).*|java\\.(net|io|nio)\\..*")
                 .orShould()
                 .dependOnClassesThat()
-                .resideOutsideOfPackages("java..", "io.gossipdiscovery..", "org.jspecify..")
+                .resideOutsideOfPackages(
+                        "java..", "io.gossipdiscovery..", "org.jspecify..", "org.pcollections")
                 .check(CLASSES);
     }
 

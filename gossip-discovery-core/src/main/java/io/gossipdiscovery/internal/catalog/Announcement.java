@@ -39,6 +39,13 @@ final class Announcement {
         this.isFlapping = sharesMachine && member.isFlapping();
     }
 
+    /** Returns whether two versions of a member would announce an unchanged instance alike. */
+    static boolean isSameState(Member one, Member other) {
+        return one.id().equals(other.id())
+                && one.isUnresponsive() == other.isUnresponsive()
+                && one.isFlapping() == other.isFlapping();
+    }
+
     boolean is(Holding holding) {
         return held != null && held.holding() == holding;
     }

@@ -1,16 +1,17 @@
 package io.gossipdiscovery.internal.catalog;
 
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.common.ListChange;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,9 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * What the live members announce now, by service. It remembers nothing about the past. Service
@@ -36,7 +36,9 @@ final class Announcements {
                     .thenComparing(it -> it.node);
 
     private final Map<Address, Member> members = new HashMap<>();
-    private final Map<String, SortedMap<NodeId, List<Announcement>>> byService = new HashMap<>();
+
+    /** The announcements of each service, sorted by node. No list is empty. */
+    private final Map<String, List<Announcement>> byService = new HashMap<>();
 
     /**
      * The announcements of one service.
@@ -57,58 +59,79 @@ final class Announcements {
     }
 
     /**
-     * Replaces the member at an address, and returns the services whose announcements have changed.
+     * Replaces the member at an address, and returns the services whose announcements may have
+     * changed.
      *
      * @param member null if the member was forgotten
      */
     Set<String> replace(Address address, @Nullable Member member) {
         Member old = member == null ? members.remove(address) : members.put(address, member);
-        Map<String, List<Announcement>> before = announcedBy(old);
-        Map<String, List<Announcement>> after = announcedBy(member);
-        Set<String> changed = new TreeSet<>(before.keySet());
-        changed.addAll(after.keySet());
-        changed.removeIf(it -> Objects.equals(before.get(it), after.get(it)));
-        for (String service : changed) {
-            var byNode = byService.computeIfAbsent(service, any -> new TreeMap<>());
-            if (old != null) {
-                byNode.remove(old.id());
-            }
-            if (member != null && after.containsKey(service)) {
-                byNode.put(member.id(), List.copyOf(after.get(service)));
-            }
-            if (byNode.isEmpty()) {
-                byService.remove(service);
-            }
+        Member was = old != null && old.isVisible() ? old : null;
+        Member is = member != null && member.isVisible() ? member : null;
+        Map<String, List<Announcement>> changed = new TreeMap<>();
+        differing(was, is).forEach(it -> changed.put(it.key().service(), new ArrayList<>()));
+        if (is != null) {
+            is.instances().forEach(it -> add(changed, is, it, null));
+            is.held().forEach(it -> add(changed, is, it.instance(), it));
         }
-        return changed;
+        changed.forEach((service, latest) -> replace(service, address, latest));
+        return changed.keySet();
     }
 
-    private static Map<String, List<Announcement>> announcedBy(@Nullable Member member) {
-        if (member == null || !member.isVisible()) {
-            return Map.of();
+    /** Returns the instances whose announcements may differ between two versions of a member. */
+    private static List<Instance> differing(@Nullable Member was, @Nullable Member is) {
+        List<Instance> all = new ArrayList<>();
+        if (was != null && is != null && Announcement.isSameState(was, is)) {
+            var own = ListChange.between(was.instances(), is.instances());
+            var held = ListChange.between(was.held(), is.held());
+            addAll(all, own.before(), held.before());
+            addAll(all, own.after(), held.after());
+        } else {
+            Stream.of(was, is)
+                    .filter(Objects::nonNull)
+                    .forEach(it -> addAll(all, it.instances(), it.held()));
         }
-        Map<String, List<Announcement>> all = new HashMap<>();
-        member.instances().forEach(it -> add(all, new Announcement(member, it, null)));
-        member.held().forEach(it -> add(all, new Announcement(member, it.instance(), it)));
         return all;
     }
 
-    private static void add(Map<String, List<Announcement>> all, Announcement it) {
-        all.computeIfAbsent(it.instance.key().service(), any -> new ArrayList<>()).add(it);
+    private static void addAll(List<Instance> all, List<Instance> own, List<HeldInstance> held) {
+        all.addAll(own);
+        held.forEach(it -> all.add(it.instance()));
+    }
+
+    private static void add(
+            Map<String, List<Announcement>> changed,
+            Member member,
+            Instance instance,
+            @Nullable HeldInstance held) {
+        List<Announcement> ofService = changed.get(instance.key().service());
+        if (ofService != null) {
+            ofService.add(new Announcement(member, instance, held));
+        }
+    }
+
+    private void replace(String service, Address address, List<Announcement> latest) {
+        List<Announcement> all = byService.computeIfAbsent(service, any -> new ArrayList<>());
+        all.removeIf(it -> it.node.address().equals(address));
+        if (!latest.isEmpty()) {
+            int missing =
+                    Collections.binarySearch(
+                            all, latest.get(0), Comparator.comparing(it -> it.node));
+            all.addAll(-missing - 1, latest);
+        } else if (all.isEmpty()) {
+            byService.remove(service);
+        }
     }
 
     Listing listing(String service) {
-        List<Announcement> listed = new ArrayList<>();
+        List<Announcement> all = byService.getOrDefault(service, List.of());
+        List<Announcement> listed = new ArrayList<>(all.size());
         Map<Instance.Key, List<Announcement>> copies = new TreeMap<>(HeldInstance.ORDER);
-        var byNode = byService.get(service);
-        for (List<Announcement> ofNode :
-                byNode == null ? List.<List<Announcement>>of() : byNode.values()) {
-            for (Announcement it : ofNode) {
-                if (it.held == null) {
-                    listed.add(it);
-                } else {
-                    copies.computeIfAbsent(it.instance.key(), any -> new ArrayList<>(1)).add(it);
-                }
+        for (Announcement it : all) {
+            if (it.held == null) {
+                listed.add(it);
+            } else {
+                copies.computeIfAbsent(it.instance.key(), any -> new ArrayList<>(1)).add(it);
             }
         }
         if (!copies.isEmpty()) {

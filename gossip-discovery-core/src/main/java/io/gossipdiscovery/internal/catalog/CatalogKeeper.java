@@ -49,7 +49,11 @@ public final class CatalogKeeper {
     /** The instances of each service whose ports are checked. No list is empty. */
     private final Map<String, List<Announcement>> checked = new TreeMap<>();
 
-    private List<Member> members = List.of();
+    private @Nullable Address self;
+
+    /** The number of live members that reply, including this node. */
+    private int replying;
+
     private List<Site> sites = List.of();
     private long advancedNanos;
     private CatalogSnapshot catalog = CatalogSnapshot.empty();
@@ -64,16 +68,31 @@ public final class CatalogKeeper {
     }
 
     /**
-     * Updates the catalog from the latest member list, which starts with this node, and returns it.
-     * Call {@link #advance} afterwards.
+     * Replaces all members, and returns the catalog. Call {@link #advance} afterwards.
+     *
+     * @param latest starts with this node
      */
     public CatalogSnapshot update(List<Member> latest, long nowNanos) {
+        self = latest.isEmpty() ? null : latest.get(0).id().address();
+        Map<Address, @Nullable Member> changes = new LinkedHashMap<>();
+        announcements.members().forEach(it -> changes.put(it.id().address(), null));
+        latest.forEach(it -> changes.put(it.id().address(), it));
+        changes.entrySet().removeIf(it -> it.getValue() == announcements.memberAt(it.getKey()));
+        return apply(changes, nowNanos);
+    }
+
+    /**
+     * Replaces some members, and returns the catalog. Call {@link #advance} afterwards.
+     *
+     * @param changes the members by their addresses. A forgotten one is null
+     */
+    public CatalogSnapshot apply(Map<Address, @Nullable Member> changes, long nowNanos) {
         Set<String> services = new TreeSet<>(endStopped(nowNanos));
-        Map<Address, @Nullable Member> changes = changesFrom(members, latest);
-        members = latest;
         changes.forEach(
                 (address, member) -> {
-                    links.replace(announcements.memberAt(address), member);
+                    Member before = announcements.memberAt(address);
+                    replying += countIfReplying(member) - countIfReplying(before);
+                    links.replace(before, member);
                     services.addAll(announcements.replace(address, member));
                 });
         services.addAll(unconfirmed.servicesFrom(changes.keySet()));
@@ -83,24 +102,6 @@ public final class CatalogKeeper {
                         changes.values().stream().filter(Objects::nonNull).toList()));
         publish(services);
         return catalog;
-    }
-
-    /** Returns the members that differ by their addresses. A forgotten one is null. */
-    private static Map<Address, @Nullable Member> changesFrom(
-            List<Member> before, List<Member> after) {
-        Map<Address, @Nullable Member> changes = new LinkedHashMap<>();
-        for (int i = 0; i < Math.max(before.size(), after.size()); i++) {
-            // A Member object is replaced only when it changes.
-            Member was = i < before.size() ? before.get(i) : null;
-            Member is = i < after.size() ? after.get(i) : null;
-            if (was != is && was != null) {
-                changes.putIfAbsent(was.id().address(), null);
-            }
-            if (was != is && is != null) {
-                changes.put(is.id().address(), is);
-            }
-        }
-        return changes;
     }
 
     private void relist(String service) {
@@ -208,7 +209,7 @@ public final class CatalogKeeper {
 
     private CatalogSnapshot.Service service(String name, Map<String, SiteLink.State> sites) {
         Listing listing = listings.getOrDefault(name, NOTHING);
-        List<CatalogEntry> entries = new ArrayList<>();
+        List<CatalogEntry> entries = new ArrayList<>(listing.listed().size());
         for (Announcement it : listing.listed()) {
             entries.add(entry(it, true, sites));
         }
@@ -224,19 +225,22 @@ public final class CatalogKeeper {
         return it.entry(state, isAnnounced, port == Verdict.ANSWERING);
     }
 
+    private static int countIfReplying(@Nullable Member member) {
+        return member != null && member.status().isLive() && !member.isUnresponsive() ? 1 : 0;
+    }
+
+    private @Nullable Member self() {
+        return self == null ? null : announcements.memberAt(self);
+    }
+
     private int peers() {
-        return (int)
-                members.stream()
-                        .skip(1)
-                        .filter(it -> it.status().isLive() && !it.isUnresponsive())
-                        .count();
+        return replying - countIfReplying(self());
     }
 
     /** A client whose heartbeats reach a bridge shows that the network works, as a peer does. */
     private int contacts() {
         boolean hasClient =
-                members.stream()
-                        .limit(1)
+                Stream.ofNullable(self())
                         .flatMap(it -> it.held().stream())
                         .anyMatch(
                                 it ->

@@ -10,6 +10,8 @@ import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.ServiceName;
 
 import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +23,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * The catalog at one moment, indexed by the names under which callers ask. Immutable, so readers
@@ -31,10 +32,16 @@ public final class CatalogSnapshot implements Catalog {
     private static final Lists NO_LISTS =
             new Lists(List.of(), Map.of(), List.of(), List.of(), Map.of());
 
+    /** A reader that is more versions behind than this has to compare all services. */
+    private static final int MAX_VERSIONS = 16;
+
     private final long version;
 
     /** The services by their plain names in lower case. */
-    private final Map<String, Lists> byService;
+    private final PSortedMap<String, Lists> byService;
+
+    /** The services that each of the latest versions may have changed. */
+    private final PSortedMap<Long, Set<String>> changes;
 
     private final List<Site> sites;
 
@@ -103,12 +110,14 @@ public final class CatalogSnapshot implements Catalog {
 
     private CatalogSnapshot(
             long version,
-            Map<String, Lists> byService,
+            PSortedMap<String, Lists> byService,
+            PSortedMap<Long, Set<String>> changes,
             List<Site> sites,
             Optional<String> lastHome,
             Router router) {
         this.version = version;
         this.byService = byService;
+        this.changes = changes;
         this.sites = sites;
         this.lastHome = home().or(() -> lastHome);
         this.router = router;
@@ -116,7 +125,13 @@ public final class CatalogSnapshot implements Catalog {
 
     /** Returns a catalog without services. */
     public static CatalogSnapshot empty() {
-        return new CatalogSnapshot(0, Map.of(), List.of(), Optional.empty(), Router.create());
+        return new CatalogSnapshot(
+                0,
+                TreePMap.empty(),
+                TreePMap.empty(),
+                List.of(),
+                Optional.empty(),
+                Router.create());
     }
 
     /**
@@ -126,31 +141,65 @@ public final class CatalogSnapshot implements Catalog {
      * @param linked the sites in the order of failover, without their services
      */
     CatalogSnapshot with(Map<String, Service> changed, List<Site> linked) {
-        Map<String, Lists> next = byService;
+        PSortedMap<String, Lists> next = byService;
+        boolean hasSameImports = true;
         for (Map.Entry<String, Service> it : changed.entrySet()) {
             Lists before = byService.getOrDefault(it.getKey(), NO_LISTS);
             Lists after = before.next(it.getValue(), linked);
             if (!after.equals(before)) {
-                next = next == byService ? new HashMap<>(byService) : next;
-                next.compute(it.getKey(), (key, old) -> after.equals(NO_LISTS) ? null : after);
+                next =
+                        after.equals(NO_LISTS)
+                                ? next.minus(it.getKey())
+                                : next.plus(it.getKey(), after);
+                hasSameImports &= after.imports == before.imports;
             }
         }
         List<Site> nextSites = new ArrayList<>();
         for (Site site : linked) {
-            List<String> imported =
-                    next.values().stream()
-                            .flatMap(
-                                    it ->
-                                            it.bySite.getOrDefault(site.name(), List.of()).stream()
-                                                    .limit(1))
-                            .map(it -> it.instance().qualifiedService())
-                            .sorted(String.CASE_INSENSITIVE_ORDER)
-                            .toList();
+            List<String> imported = hasSameImports ? importsOf(site) : importsOf(site, next);
             nextSites.add(new Site(site.name(), site.links(), imported));
         }
-        return next == byService && nextSites.equals(sites)
-                ? this
-                : new CatalogSnapshot(version + 1, next, reuse(nextSites, sites), lastHome, router);
+        if (next == byService && nextSites.equals(sites)) {
+            return this;
+        }
+        var log =
+                changes.plus(version + 1, Set.copyOf(changed.keySet()))
+                        .minus(version + 1 - MAX_VERSIONS);
+        return new CatalogSnapshot(
+                version + 1, next, log, reuse(nextSites, sites), lastHome, router);
+    }
+
+    private List<String> importsOf(Site site) {
+        return sites.stream()
+                .filter(it -> it.name().equals(site.name()))
+                .findAny()
+                .map(Site::services)
+                .orElse(List.of());
+    }
+
+    private static List<String> importsOf(Site site, Map<String, Lists> services) {
+        return services.values().stream()
+                .flatMap(it -> it.bySite.getOrDefault(site.name(), List.of()).stream().limit(1))
+                .map(it -> it.instance().qualifiedService())
+                .sorted(String.CASE_INSENSITIVE_ORDER)
+                .toList();
+    }
+
+    /**
+     * Returns the services that may differ from an earlier snapshot, by their plain names in lower
+     * case. That snapshot may also be from another node.
+     */
+    public Set<String> changedSince(CatalogSnapshot earlier) {
+        Set<String> services = new TreeSet<>();
+        if (router != earlier.router || version - earlier.version > MAX_VERSIONS) {
+            services.addAll(keys());
+            services.addAll(earlier.keys());
+        } else {
+            for (long it = version; it > earlier.version; it--) {
+                services.addAll(changes.getOrDefault(it, Set.of()));
+            }
+        }
+        return services;
     }
 
     private static <T> List<T> reuse(List<T> list, List<T> earlier) {
@@ -175,20 +224,28 @@ public final class CatalogSnapshot implements Catalog {
     public List<String> services() {
         List<String> known = names;
         if (known == null) {
-            SortedSet<String> all = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-            for (Lists it : byService.values()) {
-                List<CatalogEntry> plain = it.local.isEmpty() ? it.failover : it.local;
-                if (!plain.isEmpty()) {
-                    all.add(plain.get(0).instance().service());
-                }
-                it.imports.stream()
-                        .filter(entry -> remoteOf(entry).isListed())
-                        .forEach(entry -> all.add(entry.instance().qualifiedService()));
-            }
-            known = List.copyOf(all);
+            known = List.copyOf(namesOf(keys()));
             names = known;
         }
         return known;
+    }
+
+    /**
+     * Returns the names under which {@link #services} lists the services with these plain names.
+     */
+    public SortedSet<String> namesOf(Set<String> services) {
+        SortedSet<String> all = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        for (String service : services) {
+            Lists it = find(service);
+            List<CatalogEntry> plain = it.local.isEmpty() ? it.failover : it.local;
+            if (!plain.isEmpty()) {
+                all.add(plain.get(0).instance().service());
+            }
+            it.imports.stream()
+                    .filter(entry -> remoteOf(entry).isListed())
+                    .forEach(entry -> all.add(entry.instance().qualifiedService()));
+        }
+        return all;
     }
 
     @Override
@@ -242,31 +299,6 @@ public final class CatalogSnapshot implements Catalog {
                         SiteLinks.leading(
                                         sites.stream().flatMap(it -> it.links().stream()).toList())
                                 .home());
-    }
-
-    /**
-     * Returns the held instances of the local site that this catalog lists, and the other does not.
-     */
-    public List<CatalogEntry> heldMissingIn(CatalogSnapshot other) {
-        if (byService == other.byService) {
-            return List.of();
-        }
-        List<CatalogEntry> missing = new ArrayList<>();
-        byService.forEach(
-                (service, lists) -> {
-                    Lists theirs = other.byService.getOrDefault(service, NO_LISTS);
-                    if (lists.local != theirs.local
-                            && lists.local.stream().anyMatch(CatalogEntry::isHeld)) {
-                        Set<Instance.Key> listed =
-                                theirs.local.stream()
-                                        .map(it -> it.instance().key())
-                                        .collect(Collectors.toSet());
-                        lists.local.stream()
-                                .filter(it -> it.isHeld() && !listed.contains(it.instance().key()))
-                                .forEach(missing::add);
-                    }
-                });
-        return missing;
     }
 
     /**

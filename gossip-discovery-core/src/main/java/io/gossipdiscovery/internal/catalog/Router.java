@@ -187,12 +187,16 @@ public final class Router {
             return last.route;
         }
         Route route = route(all, remote);
-        int imported = catalog.sites().stream().mapToInt(it -> it.services().size()).sum();
-        if (cache.size() > 2 * catalog.services().size() + imported + MAX_OUTDATED) {
+        if (last == null && cache.size() > MAX_OUTDATED && cache.size() > cacheLimit(catalog)) {
             cache.clear();
         }
         cache.put(name, new Cached(all, remote, route));
         return route;
+    }
+
+    private static int cacheLimit(Catalog catalog) {
+        int imported = catalog.sites().stream().mapToInt(it -> it.services().size()).sum();
+        return 2 * catalog.services().size() + imported + MAX_OUTDATED;
     }
 
     private Route route(List<CatalogEntry> all, List<CatalogEntry> remote) {

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.internal.catalog;
 
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.common.ListChange;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -130,7 +131,7 @@ public final class UnconfirmedInstances {
                     Stream.concat(before.stream(), next.stream().map(Row::last)), now.listed());
         }
         next.removeIf(it -> !isUnconfirmed(it.last, now));
-        for (Announcement it : before) {
+        for (Announcement it : ListChange.between(before, now.listed()).before()) {
             int limit = it.held == null ? MAX_ROWS : MAX_ROWS / 2;
             if (isUnconfirmed(it, now) && size + next.size() < limit) {
                 next.add(new Row(it, Target.of(it.instance), connectedNanos));

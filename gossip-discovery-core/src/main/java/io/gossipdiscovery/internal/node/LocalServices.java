@@ -63,6 +63,9 @@ public final class LocalServices {
     /** Used only on the event loop. */
     private final RecordEncoder encoder;
 
+    /** Checks the limits on the thread that registers. Guarded by the lock of this object. */
+    private final RecordEncoder checker;
+
     /**
      * Creates the registry of the service instances that this node offers.
      *
@@ -79,6 +82,7 @@ public final class LocalServices {
         this.held = new Held(background);
         this.labels = labels;
         this.encoder = new RecordEncoder(labels);
+        this.checker = new RecordEncoder(labels);
         this.supervisor = supervisor;
         this.isActive = isActive;
     }
@@ -179,7 +183,7 @@ public final class LocalServices {
     }
 
     private void checkLimits(List<Instance> instances, List<SiteLink> links) {
-        new RecordEncoder(labels).encode(instances, List.of(), links, List.of());
+        checker.encode(instances, List.of(), links, List.of());
     }
 
     /** Announces the instances. Changes in quick succession are sent together. */

@@ -182,7 +182,6 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         supervisor.start();
         await(started);
         peerSearch.start(supervisor.engine().eventLoop(), this::seedsFound);
-        problems.start(supervisor.engine().eventLoop());
         keySource.watch(threads.keyFile(), cipher);
         log.info("Node {} started in cluster '{}'", view.self().address(), config.cluster());
         BackgroundLog.flush();
@@ -270,7 +269,6 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     public void replaced() {
         services.publishAgain();
         peerSearch.start(supervisor.engine().eventLoop(), this::seedsFound);
-        problems.start(supervisor.engine().eventLoop());
     }
 
     public NodeConfig config() {
@@ -430,6 +428,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
             joined.complete(null);
         }
         started.complete(null);
+        problems.update(System.nanoTime());
     }
 
     @Override

@@ -16,7 +16,11 @@ import io.gossipdiscovery.model.Subscription;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -40,7 +44,7 @@ public final class NodeState implements MemberListener {
     private final AtomicBoolean isNotifying = new AtomicBoolean();
     private final AtomicLong changes = new AtomicLong();
     private volatile NodeId self;
-    private volatile List<Member> members = List.of();
+    private final PublishedMembers members = new PublishedMembers();
     private volatile CatalogSnapshot catalog = CatalogSnapshot.empty();
 
     /** Builds the catalog. This field and the next two are guarded by this object's lock. */
@@ -55,7 +59,13 @@ public final class NodeState implements MemberListener {
     private volatile int localHealth;
     private volatile boolean isIsolated;
     private volatile List<Address> reachedBy = List.of();
-    private boolean isChanged = true;
+
+    /** The members that have changed since the last {@link #publish}. A forgotten one is null. */
+    private Map<Address, @Nullable Member> pending = new LinkedHashMap<>();
+
+    /** Whether all members must be read again, because the protocol has started anew. */
+    private boolean needsAll = true;
+
     private boolean isRejoining;
 
     /** Creates a state that is empty until the first {@link #publish}. */
@@ -80,11 +90,15 @@ public final class NodeState implements MemberListener {
     }
 
     public List<Member> members() {
-        return members;
+        return members.list();
+    }
+
+    Collection<Member> membersWithProblems() {
+        return members.withProblems();
     }
 
     public Optional<Member> member(Address address) {
-        return members.stream().filter(m -> m.id().address().equals(address)).findFirst();
+        return members.at(address);
     }
 
     public CatalogSnapshot catalog() {
@@ -118,19 +132,28 @@ public final class NodeState implements MemberListener {
         return watchers.add(snapshot, watcher, executor);
     }
 
-    /** Copies the protocol's member list, if changed, and notifies watchers. Event loop only. */
+    /** Applies the changes of the members, and notifies watchers. Event loop only. */
     void publish(Swim swim, MemberDecoder decoder) {
-        if (isChanged && !isRejoining) {
-            copyMembers(swim, decoder.members());
+        if ((needsAll || !pending.isEmpty()) && !isRejoining) {
+            applyChanges(swim, decoder);
         }
         reachedBy = swim.reachedBy();
     }
 
-    private synchronized void copyMembers(Swim swim, List<Member> latest) {
-        isChanged = false;
+    private synchronized void applyChanges(Swim swim, MemberDecoder decoder) {
         self = swim.self();
-        updateCatalog(latest);
-        members = latest;
+        if (needsAll) {
+            List<Member> all = new ArrayList<>(decoder.members());
+            all.replaceAll(it -> it.id().equals(self) ? withRegistered(it) : it);
+            keeper.update(all, System.nanoTime());
+            advance();
+            members.replaceAll(decoder.members());
+        } else {
+            updateCatalog(pending);
+            members.apply(pending);
+        }
+        needsAll = false;
+        pending = new LinkedHashMap<>(); // clearing would keep the large table of a join
         peers = swim.peers();
         changed();
     }
@@ -141,18 +164,19 @@ public final class NodeState implements MemberListener {
      */
     synchronized void setRegistered(List<Instance> instances) {
         registered = instances;
-        updateCatalog(members);
+        member(self.address()).ifPresent(it -> updateCatalog(Map.of(self.address(), it)));
         changed();
     }
 
-    private void updateCatalog(List<Member> announced) {
-        List<Member> latest = new ArrayList<>(announced);
-        if (!latest.isEmpty()) {
-            Member own = latest.get(0);
-            latest.set(0, own.withMetadata(own.metadata().orElseThrow().next(registered)));
-        }
-        keeper.update(latest, System.nanoTime());
+    private void updateCatalog(Map<Address, ? extends @Nullable Member> announced) {
+        Map<Address, @Nullable Member> latest = new LinkedHashMap<>(announced);
+        latest.computeIfPresent(self.address(), (address, own) -> withRegistered(own));
+        keeper.apply(latest, System.nanoTime());
         advance();
+    }
+
+    private Member withRegistered(Member own) {
+        return own.withMetadata(own.metadata().orElseThrow().next(registered));
     }
 
     List<PortChecks.NamedBalancer> balancers() {
@@ -236,12 +260,12 @@ public final class NodeState implements MemberListener {
 
     @Override
     public void memberChanged(@Nullable Member before, @Nullable Member after) {
-        isChanged = true;
+        pending.put(Objects.requireNonNullElse(after, before).id().address(), after);
     }
 
     @Override
     public void generationChanged(NodeId before, NodeId after) {
-        isChanged = true;
+        needsAll = true;
     }
 
     /**
@@ -251,7 +275,7 @@ public final class NodeState implements MemberListener {
     @Override
     public void rejoinChanged(boolean isRejoining) {
         this.isRejoining = isRejoining;
-        isChanged = true;
+        needsAll = true;
         // Reset the flag, because the event loop may have crashed after setting it but before
         // scheduling the task that notifies the watchers.
         isNotifying.set(false);

@@ -3,52 +3,50 @@ package io.gossipdiscovery.internal.node;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.report.ProblemTracker;
-import io.gossipdiscovery.internal.transport.EventLoopThread;
 
 import org.slf4j.Logger;
 
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Updates the node's list of problems once a second, and logs one line when a problem begins and
- * one when it ends. It runs on the event loop, and any thread may read the list.
+ * Updates the node's list of problems about once a second, and logs one line when a problem begins
+ * and one when it ends. It runs on the event loop, and any thread may read the list.
  */
 final class ProblemMonitor {
 
     private static final Logger log = BackgroundLog.getLogger(Problem.class);
 
-    private static final long INTERVAL_SECONDS = 1;
+    private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ProblemTracker tracker;
     private final NodeState view;
     private volatile List<Problem> problems = List.of();
+    private long second;
 
     ProblemMonitor(NodeState view) {
         this.view = view;
         tracker = new ProblemTracker(view.balancers());
     }
 
-    /** Schedules the periodic update of the problem list, which runs until the event loop stops. */
-    void start(EventLoopThread eventLoop) {
-        eventLoop.schedule(
-                () -> {
-                    start(eventLoop);
-                    update();
-                },
-                INTERVAL_SECONDS);
-    }
-
     List<Problem> problems() {
         return problems;
     }
 
-    private void update() {
+    /** Runs whenever the event loop is awake anyway, which is at least once for each probe. */
+    void update(long nowNanos) {
+        if (second == nowNanos / INTERVAL_NANOS) {
+            return;
+        }
+        second = nowNanos / INTERVAL_NANOS;
         List<Problem> before = problems;
-        problems = tracker.update(view.catalog(), view.members(), System.nanoTime());
-        missingIn(problems, before).forEach(it -> log.info("Problem ended: {}", it.summary()));
-        missingIn(before, problems).forEach(it -> log.warn("Problem: {}", it.text()));
+        problems = tracker.update(view.catalog(), view.membersWithProblems(), nowNanos);
+        if (!problems.equals(before)) {
+            missingIn(problems, before).forEach(it -> log.info("Problem ended: {}", it.summary()));
+            missingIn(before, problems).forEach(it -> log.warn("Problem: {}", it.text()));
+        }
     }
 
     /**

@@ -7,6 +7,7 @@ import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.PortChecks.NamedBalancer;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.model.Member;
@@ -16,6 +17,7 @@ import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.SiteLink;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -50,6 +52,10 @@ public final class ProblemTracker {
     private final List<NamedBalancer> balancers;
     private final Map<Key, Tracked> tracked = new HashMap<>();
     private long updatedNanos;
+    private CatalogSnapshot seen = CatalogSnapshot.empty();
+
+    /** The services of {@link #seen} whose calls all go to last resorts. */
+    private final Set<String> lastResorts = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
     private record Key(ProblemKind kind, String subject) {}
 
@@ -85,22 +91,34 @@ public final class ProblemTracker {
      * once, such as the command line.
      */
     public static List<Problem> snapshot(Catalog catalog, List<Member> members) {
-        return new ProblemTracker(List.of())
-                .find(catalog, members, 0).stream().sorted(WORST_FIRST).toList();
+        ProblemTracker tracker = new ProblemTracker(List.of());
+        tracker.findLastResorts(catalog, catalog.services());
+        return tracker.find(catalog, members, 0).stream().sorted(WORST_FIRST).toList();
     }
 
     /**
      * Re-evaluates the cluster's state and returns the current problems. Those that affect calls
      * come first, and each group is sorted by {@link ProblemKind}. Call this about once a second.
      *
+     * @param members at least those that announce problems
      * @param nowNanos the current time on the clock that the registered {@link Balancer}s use
      */
-    public synchronized List<Problem> update(Catalog catalog, List<Member> members, long nowNanos) {
+    public synchronized List<Problem> update(
+            CatalogSnapshot catalog, Collection<Member> members, long nowNanos) {
+        if (catalog != seen) {
+            Set<String> changed = catalog.changedSince(seen);
+            changed.forEach(lastResorts::remove);
+            findLastResorts(catalog, catalog.namesOf(changed));
+            seen = catalog;
+        }
         long elapsedNanos = nowNanos - updatedNanos;
         updatedNanos = nowNanos;
         Map<Key, Problem> found = new HashMap<>();
         find(catalog, members, nowNanos)
                 .forEach(it -> found.putIfAbsent(new Key(it.kind(), it.subject()), it));
+        if (found.isEmpty() && tracked.isEmpty()) {
+            return List.of();
+        }
         tracked.forEach(
                 (key, it) ->
                         it.weightNanos += found.containsKey(key) ? elapsedNanos : -elapsedNanos);
@@ -124,7 +142,11 @@ public final class ProblemTracker {
                 .toList();
     }
 
-    private List<Problem> find(Catalog catalog, List<Member> members, long nowNanos) {
+    private void findLastResorts(Catalog catalog, Collection<String> services) {
+        services.stream().filter(it -> hasOnlyLastResorts(catalog, it)).forEach(lastResorts::add);
+    }
+
+    private List<Problem> find(Catalog catalog, Collection<Member> members, long nowNanos) {
         List<Problem> found = new ArrayList<>();
         Set<String> active = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         for (NamedBalancer it : balancers) {
@@ -135,10 +157,8 @@ public final class ProblemTracker {
                 active.add(it.service());
             }
         }
-        for (String service : catalog.services()) {
-            if (hasOnlyLastResorts(catalog, service)) {
-                found.add(lastResort(service, active.contains(service)));
-            }
+        for (String service : lastResorts) {
+            found.add(lastResort(service, active.contains(service)));
         }
         for (Site site : catalog.sites()) {
             impaired(site, catalog, active).ifPresent(found::add);

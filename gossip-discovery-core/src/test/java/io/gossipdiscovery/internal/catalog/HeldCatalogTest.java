@@ -14,6 +14,7 @@ import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.internal.catalog.records.TestRecords;
 import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.report.history.History;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -125,8 +127,11 @@ class HeldCatalogTest {
         assertThat(catalog.all("db"))
                 .extracting(CatalogEntry::state)
                 .containsExactly(InstanceState.UNCONFIRMED);
-        assertThat(before.heldMissingIn(catalog)).isEmpty();
-        assertThat(catalog.heldMissingIn(set(holder(B, withdrawal(2))))).hasSize(1);
+        History history = new History(B, () -> Instant.EPOCH, () -> 0, it -> {});
+        history.catalogChanged(before, catalog);
+        assertThat(history.endedInstances()).isEmpty();
+        history.catalogChanged(catalog, set(holder(B, withdrawal(2))));
+        assertThat(history.endedInstances()).hasSize(1);
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.HeldInstances;
 import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.HeldInstanceClaims;
 import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.internal.catalog.records.RecordCodec;
@@ -262,7 +263,7 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
     }
 
     @Override
-    public Catalog catalog() {
+    public CatalogSnapshot catalog() {
         return keeper.catalog();
     }
 

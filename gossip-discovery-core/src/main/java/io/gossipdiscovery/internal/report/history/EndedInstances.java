@@ -1,6 +1,7 @@
 package io.gossipdiscovery.internal.report.history;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.common.ListChange;
 import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.internal.report.EndedInstance.Cause;
 import io.gossipdiscovery.internal.report.Explanation.Status;
@@ -134,41 +135,39 @@ final class EndedInstances {
 
     private void announced(@Nullable Member last, Member after, Instant now) {
         running.put(after.id().address(), after);
-        if (last != null && last.metadata().equals(after.metadata())) {
-            return;
-        }
+        var change =
+                ListChange.between(
+                        last == null ? List.<Instance>of() : last.instances(), after.instances());
         // Remove an instance from the list of stopped instances when it comes back. If the same
         // process registers it again, any status will do. A new process must report it as UP.
-        Set<Identity> all = identities(after);
-        Set<Identity> up =
-                identities(after.instances().stream().filter(EndedInstances::isUp).toList());
-        removeIf(
-                it ->
-                        (it.node().equals(after.id()) ? all : up)
-                                .contains(Identity.of(it.instance())));
-        if (last != null) {
-            Set<Instance.Key> kept = new HashSet<>();
-            after.instances().forEach(instance -> kept.add(instance.key()));
-            List<Instance> removed =
-                    last.instances().stream().filter(it -> !kept.contains(it.key())).toList();
-            end(after.id(), removed, Cause.DEREGISTERED, now, null);
+        for (Instance instance : change.after()) {
+            removeIf(
+                    it ->
+                            Identity.matches(it.instance(), instance)
+                                    && (isUp(instance) || it.node().equals(after.id())));
         }
-        updateNeverUp(last, after);
+        Set<Instance.Key> kept = new HashSet<>();
+        change.after().forEach(instance -> kept.add(instance.key()));
+        List<Instance> removed =
+                change.before().stream().filter(it -> !kept.contains(it.key())).toList();
+        end(after.id(), removed, Cause.DEREGISTERED, now, null);
+        updateNeverUp(after.id().address(), change);
     }
 
-    private void updateNeverUp(@Nullable Member last, Member after) {
-        Set<Instance.Key> keys = new HashSet<>();
-        after.instances().stream().filter(it -> !isUp(it)).forEach(it -> keys.add(it.key()));
-        if (last != null) {
-            last.instances().stream()
-                    .filter(it -> wasUp(last.id(), it))
-                    .forEach(it -> keys.remove(it.key()));
+    private void updateNeverUp(Address member, ListChange<Instance> change) {
+        Set<Instance.Key> keys = neverUp.getOrDefault(member, new HashSet<>());
+        Set<Instance.Key> wereUp = new HashSet<>();
+        for (Instance it : change.before()) {
+            if (!keys.remove(it.key())) {
+                wereUp.add(it.key());
+            }
         }
-        if (keys.isEmpty()) {
-            neverUp.remove(after.id().address());
-        } else {
-            neverUp.put(after.id().address(), keys);
+        for (Instance it : change.after()) {
+            if (!isUp(it) && !wereUp.contains(it.key())) {
+                keys.add(it.key());
+            }
         }
+        neverUp.compute(member, (key, old) -> keys.isEmpty() ? null : keys);
     }
 
     private boolean wasUp(NodeId node, Instance instance) {
@@ -297,6 +296,10 @@ final class EndedInstances {
      * within a node.
      */
     private record Identity(Instance.Key key, String host, int port) {
+        static boolean matches(Instance one, Instance other) {
+            return one.key().equals(other.key()) && of(one).equals(of(other));
+        }
+
         static Identity of(Instance instance) {
             return new Identity(instance.key(), instance.host(), instance.port());
         }

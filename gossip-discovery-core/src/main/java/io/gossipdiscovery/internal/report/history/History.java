@@ -3,6 +3,7 @@ package io.gossipdiscovery.internal.report.history;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
+import io.gossipdiscovery.internal.common.ListChange;
 import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.internal.report.Explanation;
 import io.gossipdiscovery.internal.report.Explanation.Agreement;
@@ -15,6 +16,7 @@ import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
@@ -32,9 +34,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Bounded diagnostic history of a node: events, member histories and statistics. Thread-safe. */
@@ -126,13 +130,26 @@ public final class History implements MemberListener {
      * stopped.
      */
     public void catalogChanged(CatalogSnapshot before, CatalogSnapshot after) {
-        List<CatalogEntry> gone = before.heldMissingIn(after);
-        List<CatalogEntry> added = after.heldMissingIn(before);
-        if (!gone.isEmpty() || !added.isEmpty()) {
-            synchronized (this) {
-                ended.heldChanged(gone, added, now());
+        for (String service : after.changedSince(before)) {
+            var change = ListChange.between(before.all(service), after.all(service));
+            List<CatalogEntry> gone = heldOnlyIn(change.before(), change.after());
+            List<CatalogEntry> added = heldOnlyIn(change.after(), change.before());
+            if (!gone.isEmpty() || !added.isEmpty()) {
+                synchronized (this) {
+                    ended.heldChanged(gone, added, now());
+                }
             }
         }
+    }
+
+    private static List<CatalogEntry> heldOnlyIn(List<CatalogEntry> one, List<CatalogEntry> other) {
+        List<CatalogEntry> held = one.stream().filter(CatalogEntry::isHeld).toList();
+        if (held.isEmpty()) {
+            return held;
+        }
+        Set<Instance.Key> keys =
+                other.stream().map(it -> it.instance().key()).collect(Collectors.toSet());
+        return held.stream().filter(it -> !keys.contains(it.instance().key())).toList();
     }
 
     public synchronized void add(HistoryEntry event) {

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.report.history;
 
+import io.gossipdiscovery.internal.common.ListChange;
 import io.gossipdiscovery.internal.report.Explanation.Agreement;
 import io.gossipdiscovery.internal.report.Explanation.Kind;
 import io.gossipdiscovery.internal.report.Explanation.Probe;
@@ -172,19 +173,25 @@ final class MemberHistory {
         if (after.metadata().isEmpty() || now == null) {
             return Map.of();
         }
+        var change =
+                ListChange.between(
+                        before == null ? List.<Instance>of() : before.instances(),
+                        after.instances());
         Map<Instance.Key, InstanceStatus> former = new HashMap<>();
-        if (before != null) {
-            before.instances().forEach(it -> former.put(it.key(), it.status()));
-        }
-        Map<Instance.Key, Instant> times = new HashMap<>();
-        for (Instance instance : after.instances()) {
-            boolean isSame = former.get(instance.key()) == instance.status();
-            Instant time = isSame ? status.instances().get(instance.key()) : now;
-            if (time != null) {
-                times.put(instance.key(), time);
+        change.before().forEach(it -> former.put(it.key(), it.status()));
+        Map<Instance.Key, Instant> changed = new HashMap<>();
+        for (Instance instance : change.after()) {
+            if (former.remove(instance.key()) != instance.status()) {
+                changed.put(instance.key(), now);
             }
         }
-        return Map.copyOf(times);
+        Map<Instance.Key, Instant> known = before == null ? Map.of() : status.instances();
+        if (changed.isEmpty() && former.isEmpty()) {
+            return known;
+        }
+        known.forEach(changed::putIfAbsent);
+        changed.keySet().removeAll(former.keySet());
+        return Map.copyOf(changed);
     }
 
     void probeEnded(ProbeResult report) {

@@ -76,9 +76,9 @@ public final class FailureDetector {
         isolation = new IsolationDetector(context, members);
         prober = new Prober(context, membership, sender, localHealth, isolation);
         probeOrder = new ProbeOrder(members, context.random());
-        lifelines = new Lifelines(context, members, sender, prober);
-        indirectProbes = new IndirectProbes(context, members, sender);
         tcpCheck = new TcpCheck(context, membership, sender);
+        lifelines = new Lifelines(context, members, sender, prober, tcpCheck);
+        indirectProbes = new IndirectProbes(context, members, sender);
     }
 
     /**

@@ -6,7 +6,6 @@ import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
-import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.model.Address;
@@ -53,6 +52,7 @@ final class Lifelines {
     private final MemberList members;
     private final PacketSender sender;
     private final Prober prober;
+    private final TcpCheck tcpCheck;
 
     /** Maximum number of members monitored through idle TCP connections. 0 disables this. */
     private final int count;
@@ -68,11 +68,17 @@ final class Lifelines {
     /** Time of the first join or departure that {@link #update()} has not handled yet. */
     private long firstChangeNanos;
 
-    Lifelines(SwimContext context, MemberList members, PacketSender sender, Prober prober) {
+    Lifelines(
+            SwimContext context,
+            MemberList members,
+            PacketSender sender,
+            Prober prober,
+            TcpCheck tcpCheck) {
         this.context = context;
         this.members = members;
         this.sender = sender;
         this.prober = prober;
+        this.tcpCheck = tcpCheck;
         this.count = context.config().get(LIFELINES);
     }
 
@@ -114,7 +120,7 @@ final class Lifelines {
         }
         for (TrackedMember member : neighbours) {
             if (open.putIfAbsent(member.address(), member.id()) == null) {
-                member.contact().traffic(TransportKind.TCP).unansweredNanos = context.now();
+                tcpCheck.pingSent(member);
                 sender.openLifeline(member.id());
             }
         }

@@ -13,6 +13,8 @@ import io.gossipdiscovery.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -38,6 +40,9 @@ final class TcpCheck {
     private final SwimContext context;
     private final Membership membership;
     private final PacketSender sender;
+
+    /** The members whose latest TCP ping may still be unanswered. */
+    private final Set<TrackedMember> pinged = new LinkedHashSet<>();
 
     /** The member that is being checked, or null. */
     private @Nullable NodeId target;
@@ -76,7 +81,7 @@ final class TcpCheck {
             target = member.id();
             sequence = context.random().nextLong();
         }
-        member.contact().traffic(TransportKind.TCP).unansweredNanos = context.now();
+        pingSent(member);
         sender.sendLargePing(member.id(), sequence);
         sender.pingWithoutProbe(member, false);
     }
@@ -110,20 +115,31 @@ final class TcpCheck {
                 : new TcpFault(member.id(), self.id());
     }
 
-    private @Nullable TrackedMember nextTarget() {
+    /** Records a TCP ping, so that the member is checked if it does not answer. */
+    void pingSent(TrackedMember member) {
+        member.contact().traffic(TransportKind.TCP).unansweredNanos = context.now();
+        pinged.removeIf(it -> membership.members().get(it.address()) != it || !isUnanswered(it, 0));
+        pinged.add(member);
+    }
 
+    private boolean isUnanswered(TrackedMember member, long forNanos) {
+        long sentNanos = member.contact().traffic(TransportKind.TCP).unansweredNanos;
+        return sentNanos != Timers.NEVER && context.now() - sentNanos >= forNanos;
+    }
+
+    private @Nullable TrackedMember nextTarget() {
         Address recipient = sender.takeLargeTcpRecipient();
-        for (TrackedMember member : membership.members().live()) {
-            long unansweredNanos = member.contact().traffic(TransportKind.TCP).unansweredNanos;
-            boolean isUnanswered =
-                    unansweredNanos != Timers.NEVER
-                            && context.now() - unansweredNanos >= INTERVAL_NANOS;
-            if (member.status() == MemberStatus.ALIVE
-                    && (isUnanswered || member.address().equals(recipient))) {
+        for (TrackedMember member : pinged) {
+            if (isUnanswered(member, INTERVAL_NANOS) && aliveAt(member.address()) == member) {
                 return member;
             }
         }
-        return null;
+        return recipient == null ? null : aliveAt(recipient);
+    }
+
+    private @Nullable TrackedMember aliveAt(Address address) {
+        TrackedMember member = membership.members().get(address);
+        return member != null && member.status() == MemberStatus.ALIVE ? member : null;
     }
 
     /**

@@ -3,8 +3,10 @@ package io.gossipdiscovery.spring.internal.discovery;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.common.ListChange;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.Subscription;
@@ -24,6 +26,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
@@ -48,9 +52,12 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
     private final ExecutorService thread = DaemonThreads.named("gossip-events");
     private final AtomicLong heartbeats = new AtomicLong();
 
-    // The fields members, sites and services are accessed only on the gossip-events thread.
-    private Map<Address, Member> members = Map.of();
-    private Map<String, List<ServiceInstance>> services = Map.of();
+    // The following fields are accessed only on the gossip-events thread.
+    private List<Member> memberList = List.of();
+    private CatalogSnapshot catalog = CatalogSnapshot.empty();
+    private final Map<Address, Member> members = new HashMap<>();
+    private final Map<String, List<ServiceInstance>> services =
+            new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private Map<String, Site> sites = Map.of();
 
     /**
@@ -99,9 +106,11 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
     }
 
     private void membersChanged(Address self, List<Member> current) {
-        Map<Address, Member> previous = members;
-        members = new HashMap<>();
-        for (Member member : current) {
+        ListChange<Member> change = ListChange.between(memberList, current);
+        memberList = current;
+        Map<Address, Member> previous = new HashMap<>();
+        change.before().forEach(it -> previous.computeIfAbsent(it.id().address(), members::remove));
+        for (Member member : change.after()) {
             Address address = member.id().address();
             Member before = previous.get(address);
             if (address.equals(self) || before == null && !member.status().isLive()) {
@@ -129,19 +138,21 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
         previous.forEach((name, gone) -> publish(new SiteChangedEvent(name, gone, null)));
     }
 
-    private void catalogChanged(Catalog catalog) {
-        sitesChanged(catalog.sites());
-        Map<String, List<ServiceInstance>> previous = services;
-        services = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        for (String name : catalog.services()) {
-            services.put(name, instances.of(name, router.route(catalog, name)));
-        }
-        TreeSet<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        names.addAll(services.keySet());
-        names.addAll(previous.keySet());
+    private void catalogChanged(Catalog latest) {
+        sitesChanged(latest.sites());
+        CatalogSnapshot previous = catalog;
+        catalog = (CatalogSnapshot) latest;
+        Set<String> changed = catalog.changedSince(previous);
+        SortedSet<String> listed = catalog.namesOf(changed);
+        Set<String> names = new TreeSet<>(listed);
+        names.addAll(previous.namesOf(changed));
         for (String name : names) {
-            List<ServiceInstance> before = previous.getOrDefault(name, List.of());
-            List<ServiceInstance> after = services.getOrDefault(name, List.of());
+            List<ServiceInstance> before = services.getOrDefault(name, List.of());
+            List<ServiceInstance> after =
+                    listed.contains(name)
+                            ? instances.of(name, router.route(catalog, name))
+                            : List.of();
+            services.compute(name, (key, old) -> after.isEmpty() ? null : after);
             if (!before.equals(after)) {
                 publish(new ServiceInstancesChangedEvent(name, before, after));
             }

@@ -1,0 +1,54 @@
+package io.gossipdiscovery.internal.node;
+
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Member;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The members that the application sees, this node first. A change touches only its own member, and
+ * the list is built when somebody reads it. Thread-safe.
+ */
+final class PublishedMembers {
+    private final Map<Address, Member> byAddress = new LinkedHashMap<>();
+    private final Map<Address, Member> withProblems = new LinkedHashMap<>();
+    private @Nullable List<Member> list;
+
+    synchronized void replaceAll(List<Member> latest) {
+        byAddress.clear();
+        withProblems.clear();
+        latest.forEach(it -> set(it.id().address(), it));
+    }
+
+    synchronized void apply(Map<Address, @Nullable Member> changes) {
+        changes.forEach(this::set);
+    }
+
+    private void set(Address address, @Nullable Member member) {
+        boolean hasProblems = member != null && !member.problems().isEmpty();
+        byAddress.compute(address, (key, old) -> member);
+        withProblems.compute(address, (key, old) -> hasProblems ? member : null);
+        list = null;
+    }
+
+    /** Returns the same list object until a member changes. */
+    synchronized List<Member> list() {
+        if (list == null) {
+            list = List.copyOf(byAddress.values());
+        }
+        return list;
+    }
+
+    synchronized Optional<Member> at(Address address) {
+        return Optional.ofNullable(byAddress.get(address));
+    }
+
+    synchronized List<Member> withProblems() {
+        return List.copyOf(withProblems.values());
+    }
+}

@@ -1,0 +1,294 @@
+package io.gossipdiscovery.internal.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.ThreadMXBean;
+
+import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
+import io.gossipdiscovery.internal.catalog.records.RecordCodec;
+import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.report.history.History;
+import io.gossipdiscovery.internal.swim.Swim;
+import io.gossipdiscovery.internal.swim.message.MemberMetadata;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.Packet;
+import io.gossipdiscovery.internal.swim.message.PacketReader;
+import io.gossipdiscovery.internal.swim.message.PacketWriter;
+import io.gossipdiscovery.internal.swim.message.RecordKey;
+import io.gossipdiscovery.internal.swim.message.Rumor;
+import io.gossipdiscovery.internal.swim.message.RumorCodec;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
+import io.gossipdiscovery.internal.swim.message.WireVersions;
+import io.gossipdiscovery.internal.swim.runtime.Outbox;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.NodeId;
+
+import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * One node with its protocol, catalog, history and problems, which runs on the calling thread in
+ * virtual time. Its peers are scripted: they announce instances and answer pings. Only the node's
+ * own work is counted. It has no sockets and no encryption, whose cost for each packet is constant
+ * and would hide growth.
+ */
+final class MeasuredNode implements Outbox, AutoCloseable {
+    private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    private static final NodeConfig CONFIG = NodeConfig.lan();
+
+    /** This many members run the same services. */
+    private static final int REPLICAS = 10;
+
+    private static final int FIRST_PEER = 10;
+
+    /** The average cost of one operation. */
+    record Cost(double allocatedBytes, double packets, double cpuMicros) {}
+
+    private record Sent(TransportKind transport, Address to, ByteBuffer bytes) {}
+
+    private final NodeId self;
+    private final int instances;
+    private final NodeExecutors threads = new NodeExecutors(0);
+    private final NodeState state;
+    private final ProblemMonitor problems;
+    private final MemberDecoder decoder;
+    private final Swim swim;
+    private final Queue<Sent> sent = new ArrayDeque<>();
+    private final PacketReader reader = new PacketReader(CONFIG.cluster());
+    private final PacketWriter writer =
+            new PacketWriter(CONFIG.cluster(), WireFormat.MAX_TCP_BYTES);
+
+    /** The one peer that is not scripted, or null. */
+    private MeasuredNode partner;
+
+    private int peers;
+    private long version = 1;
+    private long now;
+    private long allocatedBytes;
+    private long packets;
+    private long cpuNanos;
+    private long receivedBytes;
+
+    private MeasuredNode(int number, int instances) {
+        this.instances = instances;
+        self = id(number);
+        state = new NodeState(self, threads, Network.SOCKETS);
+        problems = new ProblemMonitor(state);
+        History history = new History(self, () -> Instant.EPOCH.plusNanos(now), () -> 0, it -> {});
+        state.recordWith(history::catalogChanged);
+        decoder = new MemberDecoder(self.address(), List.<SwimListener>of(state, history)::forEach);
+        swim =
+                new Swim(
+                        self,
+                        CONFIG,
+                        WireVersions.CURRENT,
+                        RecordCodec.HINTS,
+                        new Random(number),
+                        this,
+                        decoder);
+        handle(() -> swim.start(now, List.of()));
+    }
+
+    /**
+     * Returns a node in a cluster that has settled, whose members have this many instances each.
+     */
+    static MeasuredNode among(int members, int instances) {
+        MeasuredNode node = new MeasuredNode(1, instances);
+        IntStream.range(1, members).forEach(it -> node.addPeer(new Message.Announcement()));
+        node.run(Duration.ofMinutes(3));
+        assertThat(node.state.members()).hasSize(members).allMatch(Member::isVisible);
+        return node;
+    }
+
+    /** Measures a second in which the node probes one peer, and answers the probe of another. */
+    Cost idleSecond(int repeats) {
+        return measure(
+                repeats,
+                () ->
+                        receive(
+                                TransportKind.UDP,
+                                id(FIRST_PEER),
+                                new Message.Ping(now, swim.viewHash(), 1)));
+    }
+
+    /** Measures a second in which the node hears of one changed value, and passes it on. */
+    Cost change(int repeats) {
+        NodeId peer = id(FIRST_PEER);
+        Cost cost =
+                measure(
+                        repeats,
+                        () -> {
+                            MemberMetadata next = metadata(0, ++version);
+                            List<RecordKey> changed = List.of(next.records().get(0).key());
+                            Rumor rumor =
+                                    instances == 1
+                                            ? next.toRumor(peer)
+                                            : next.toDelta(peer, version - 1, changed);
+                            receive(TransportKind.UDP, peer, new Message.Gossip(), rumor);
+                        });
+        assertThat(state.catalog().all("service-0-0").get(0).instance().metadata())
+                .containsValue("" + version);
+        return cost;
+    }
+
+    /** Measures a second in which the node hears of one new member, and passes it on. */
+    Cost join(int repeats) {
+        Cost cost = measure(repeats, () -> addPeer(new Message.Gossip()));
+        assertThat(state.peers()).isEqualTo(peers);
+        return cost;
+    }
+
+    /** Returns the bytes that a new node receives until it knows all members of this one. */
+    long bytesToJoin() {
+        try (MeasuredNode joining = new MeasuredNode(2, instances)) {
+            joining.partner = this;
+            partner = joining;
+            joining.handle(() -> joining.swim.setSeeds(0, List.of(self.address())));
+            while (joining.swim.viewHash() != swim.viewHash()) {
+                assertThat(Duration.ofNanos(joining.now)).isLessThan(Duration.ofMinutes(1));
+                joining.run(Duration.ofMillis(10));
+                run(Duration.ofMillis(10));
+            }
+            return joining.receivedBytes;
+        }
+    }
+
+    private Cost measure(int repeats, Runnable operation) {
+        allocatedBytes = 0;
+        packets = 0;
+        cpuNanos = 0;
+        for (int i = 0; i < repeats; i++) {
+            operation.run();
+            run(Duration.ofSeconds(1));
+        }
+        return new Cost(
+                (double) allocatedBytes / repeats,
+                (double) packets / repeats,
+                cpuNanos / 1e3 / repeats);
+    }
+
+    private static NodeId id(int number) {
+        return new NodeId(Address.v4(0x0a000000 + number, 7946), 1);
+    }
+
+    private void addPeer(Message message) {
+        NodeId peer = id(FIRST_PEER + peers);
+        receive(
+                TransportKind.TCP,
+                peer,
+                message,
+                new Rumor.Alive(peer, 1),
+                metadata(peers++, 1).toRumor(peer));
+    }
+
+    /** The first instance has the version as a metadata value. */
+    private MemberMetadata metadata(int peer, long version) {
+        String host = id(FIRST_PEER + peer).address().host();
+        List<Instance> all = new ArrayList<>();
+        for (int i = 0; i < instances; i++) {
+            String service = "service-" + peer / REPLICAS + "-" + i;
+            all.add(
+                    Instance.of(service, "id-" + peer, host, 8000 + i)
+                            .withMetadata(Map.of("value", i == 0 ? "" + version : "")));
+        }
+        return new MemberMetadata(
+                version,
+                WireVersions.CURRENT,
+                new RecordEncoder(new TreeMap<>()).encode(all, List.of(), List.of(), List.of()));
+    }
+
+    private void run(Duration time) {
+        long end = now + time.toNanos();
+        deliver();
+        while (swim.nextDeadlineNanos() <= end) {
+            now = swim.nextDeadlineNanos();
+            handle(() -> swim.advance(now));
+            deliver();
+        }
+        now = end;
+    }
+
+    private void deliver() {
+        for (Sent it = sent.poll(); it != null; it = sent.poll()) {
+            Packet packet = reader.read(it.transport, self.address(), it.bytes);
+            if (partner != null && it.to.equals(partner.self.address())) {
+                partner.receive(it.transport, self, it.bytes);
+            } else if (packet.message() instanceof Message.Ping ping) {
+                long hash =
+                        partner == null || peers > 0 ? swim.viewHash() : partner.swim.viewHash();
+                receive(
+                        it.transport,
+                        new NodeId(it.to, 1),
+                        new Message.Ack(ping.sequence(), hash, 1));
+            }
+        }
+    }
+
+    private void receive(TransportKind transport, NodeId from, Message message, Rumor... rumors) {
+        writer.begin(from, self.generation(), message);
+        Stream.of(rumors).map(RumorCodec::encode).forEach(writer::add);
+        receive(transport, from, writer.finish());
+    }
+
+    private void receive(TransportKind transport, NodeId from, ByteBuffer bytes) {
+        receivedBytes += bytes.remaining();
+        handle(() -> swim.receive(now, transport, from.address(), bytes));
+    }
+
+    /** Does what one iteration of the event loop does. */
+    private void handle(Runnable input) {
+        cpuNanos -= THREADS.getCurrentThreadCpuTime();
+        allocatedBytes -= THREADS.getCurrentThreadAllocatedBytes();
+        input.run();
+        state.publish(swim, decoder);
+        problems.update(now);
+        allocatedBytes += THREADS.getCurrentThreadAllocatedBytes();
+        cpuNanos += THREADS.getCurrentThreadCpuTime();
+    }
+
+    private void send(TransportKind transport, Address to, ByteBuffer packet) {
+        packets++;
+        sent.add(
+                new Sent(
+                        transport, to, ByteBuffer.allocate(packet.remaining()).put(packet).flip()));
+    }
+
+    @Override
+    public void sendUdp(Address to, ByteBuffer packet) {
+        send(TransportKind.UDP, to, packet);
+    }
+
+    @Override
+    public void sendTcp(Address to, ByteBuffer packet) {
+        send(TransportKind.TCP, to, packet);
+    }
+
+    @Override
+    public void openLifeline(Address to, ByteBuffer packet) {
+        send(TransportKind.TCP, to, packet);
+    }
+
+    @Override
+    public void closeLifeline(Address to) {}
+
+    @Override
+    public void close() {
+        threads.close();
+    }
+}
