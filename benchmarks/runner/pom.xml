@@ -13,11 +13,9 @@
     <artifactId>benchmark-runner</artifactId>
 
     <name>benchmark-runner</name>
-    <description>Measures speed and costs: clusters of real processes, calls between Spring Boot applications, and single operations.</description>
+    <description>Measures speed and costs: clusters of real processes, and calls between Spring Boot applications.</description>
 
     <properties>
-        <!-- Without "processing", which warns about every annotation that JMH does not process. -->
-        <lint>all,-processing</lint>
         <automatic.module.name>io.gossipdiscovery.bench</automatic.module.name>
         <!-- Names of benchmarks, separated by commas. See docs/reference/benchmarks.md. -->
         <bench>all</bench>
@@ -26,20 +24,12 @@
         <!-- For the benchmark "outlier": names of faults, separated by commas. If empty, all of them. -->
         <bench.faults/>
         <bench.seed>1</bench.seed>
-        <!-- For the benchmark "sites-calls": calls in a second. -->
-        <bench.rate>200</bench.rate>
-        <jmh.version>1.37</jmh.version>
     </properties>
 
     <dependencies>
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>network-tests</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.gossipdiscovery</groupId>
-            <artifactId>simulator</artifactId>
-            <version>${project.version}</version>
         </dependency>
         <!-- Maven must build its boot jars first. Nothing of it is on our class path. -->
         <dependency>
@@ -55,11 +45,6 @@
             </exclusions>
         </dependency>
         <dependency>
-            <groupId>org.openjdk.jmh</groupId>
-            <artifactId>jmh-core</artifactId>
-            <version>${jmh.version}</version>
-        </dependency>
-        <dependency>
             <groupId>org.jfree</groupId>
             <artifactId>jfreechart</artifactId>
             <version>${jfreechart.version}</version>
@@ -70,26 +55,6 @@
             <version>${batik.version}</version>
         </dependency>
     </dependencies>
-
-    <build>
-        <plugins>
-            <!-- The annotation processor of JMH generates code. The parent turns processors off. -->
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-compiler-plugin</artifactId>
-                <configuration>
-                    <proc combine.self="override"/>
-                    <annotationProcessorPaths combine.children="append">
-                        <path>
-                            <groupId>org.openjdk.jmh</groupId>
-                            <artifactId>jmh-generator-annprocess</artifactId>
-                            <version>${jmh.version}</version>
-                        </path>
-                    </annotationProcessorPaths>
-                </configuration>
-            </plugin>
-        </plugins>
-    </build>
 
     <profiles>
         <!-- mvn -Pbench -DskipTests -pl benchmarks/runner -am verify -Dbench=kill,metadata -->
@@ -130,7 +95,6 @@
                                         <argument>-Dbench.repeat=${bench.repeat}</argument>
                                         <argument>-Dbench.faults=${bench.faults}</argument>
                                         <argument>-Dbench.seed=${bench.seed}</argument>
-                                        <argument>-Dbench.rate=${bench.rate}</argument>
                                         <argument>-Djava.awt.headless=true</argument>
                                         <argument>-classpath</argument>
                                         <classpath/>

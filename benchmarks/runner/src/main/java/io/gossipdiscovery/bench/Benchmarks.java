@@ -2,29 +2,27 @@ package io.gossipdiscovery.bench;
 
 import io.gossipdiscovery.bench.calls.Discovery;
 import io.gossipdiscovery.bench.calls.FailedCalls;
+import io.gossipdiscovery.bench.calls.IdleApplication;
 import io.gossipdiscovery.bench.calls.Launch;
 import io.gossipdiscovery.bench.calls.RollingRestart;
 import io.gossipdiscovery.bench.calls.StarterCost;
-import io.gossipdiscovery.bench.cluster.ClusterStart;
 import io.gossipdiscovery.bench.cluster.FrozenNode;
 import io.gossipdiscovery.bench.cluster.IdleTraffic;
 import io.gossipdiscovery.bench.cluster.KilledNode;
 import io.gossipdiscovery.bench.cluster.LargeCluster;
 import io.gossipdiscovery.bench.cluster.LeavingNode;
 import io.gossipdiscovery.bench.cluster.MetadataChange;
+import io.gossipdiscovery.bench.cluster.NodeAllocation;
 import io.gossipdiscovery.bench.cluster.PacketLoss;
 import io.gossipdiscovery.bench.cluster.Partition;
 import io.gossipdiscovery.bench.cluster.SilentHost;
-import io.gossipdiscovery.bench.micro.MicroBenchmarks;
 import io.gossipdiscovery.bench.outlier.FaultyInstance;
 import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Row;
-import io.gossipdiscovery.bench.sites.SiteBenchmarks;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -36,11 +34,6 @@ import java.util.Set;
 
 /** Runs benchmarks by name and prints one table. */
 public final class Benchmarks {
-    private static final Duration SHORT = Duration.ofSeconds(5);
-
-    /** Eureka and ZooKeeper may need a minute to notice a dead instance. */
-    private static final Duration LONG = Duration.ofSeconds(75);
-
     private Benchmarks() {}
 
     private static Map<String, List<Benchmark>> byName() {
@@ -51,33 +44,26 @@ public final class Benchmarks {
         all.put("leave", List.of(new LeavingNode(100)));
         all.put("metadata", List.of(new MetadataChange(100)));
         all.put(
-                "start",
-                List.of(
-                        new ClusterStart(10, 1),
-                        new ClusterStart(50, 1),
-                        new ClusterStart(100, 4)));
-        all.put(
                 "loss",
                 List.of(new PacketLoss(32, 20), new PacketLoss(32, 30), new PacketLoss(32, 40)));
         all.put("partition", List.of(new Partition(32)));
         all.put("idle", List.of(new IdleTraffic(10), new IdleTraffic(32), new IdleTraffic(100)));
         all.put("250-nodes", List.of(new LargeCluster(250)));
         all.put("1000-nodes", List.of(new LargeCluster(1_000)));
-        all.put("2500-nodes", List.of(new LargeCluster(2_500)));
-        all.put("calls", List.of(new FailedCalls(Discovery.GOSSIP, false, 5, SHORT)));
-        all.put("calls-retry", List.of(new FailedCalls(Discovery.GOSSIP, true, 5, SHORT)));
-        all.put("restart", List.of(new RollingRestart(Discovery.GOSSIP, false, 3)));
-        all.put("restart-retry", List.of(new RollingRestart(Discovery.GOSSIP, true, 3)));
         all.put("outlier", List.of(new FaultyInstance()));
         for (Discovery discovery : Discovery.values()) {
             all.put("compare-" + discovery.name().toLowerCase(Locale.ROOT), comparison(discovery));
         }
         all.put("cost", List.of(new StarterCost(Launch.ONE_JAR)));
-        all.put("cost-extracted", List.of(new StarterCost(Launch.EXTRACTED)));
         all.put("cost-cds", List.of(new StarterCost(Launch.CDS)));
         all.put("cost-aot-cache", List.of(new StarterCost(Launch.AOT_CACHE)));
-        all.putAll(SiteBenchmarks.byName());
-        all.put("micro", List.of(new MicroBenchmarks()));
+        all.put("idle-application", List.of(new IdleApplication()));
+        all.put(
+                "allocation",
+                List.of(
+                        NodeAllocation.of(20, 1),
+                        NodeAllocation.of(500, 1),
+                        NodeAllocation.of(20, 100)));
         return all;
     }
 
@@ -90,9 +76,7 @@ public final class Benchmarks {
                                             discovery.name(),
                                             "skipped: its program is not on the PATH")));
         }
-        return List.of(
-                new FailedCalls(discovery, false, 1, LONG)::runShort,
-                () -> List.of(new RollingRestart(discovery, false, 1).restart(false)));
+        return List.of(new FailedCalls(discovery), new RollingRestart(discovery));
     }
 
     /** Runs the benchmarks with these names, and prints each row as soon as it is known. */
@@ -140,7 +124,7 @@ public final class Benchmarks {
     private static boolean matches(String name, String known) {
         return name.equals("all")
                 || name.equals(known)
-                || Set.of("compare", "sites").contains(name) && known.startsWith(name);
+                || name.equals("compare") && known.startsWith(name);
     }
 
     /** Other programs on the machine influence the results. */

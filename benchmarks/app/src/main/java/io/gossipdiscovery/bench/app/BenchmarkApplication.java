@@ -8,6 +8,8 @@ import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfig
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -39,7 +41,8 @@ public class BenchmarkApplication {
         return environment.getRequiredProperty("local.server.port");
     }
 
-    /** Reports when a readiness probe would succeed. */
+    /** Reports when a readiness probe would succeed, before any registry hears of it. */
+    @Order(Ordered.HIGHEST_PRECEDENCE)
     @EventListener
     void readinessChanged(AvailabilityChangeEvent<ReadinessState> event) {
         if (event.getState() == ReadinessState.ACCEPTING_TRAFFIC) {

@@ -9,7 +9,6 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.context.event.EventListener;
-import org.springframework.http.HttpMethod;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -42,7 +40,6 @@ class Caller {
     private final ExecutorService calls = Executors.newFixedThreadPool(THREADS);
     private final String service;
     private final long callIntervalNanos;
-    private final List<HttpMethod> methods;
     private final RestClient client;
     private final DiscoveryClient discovery;
     private String listed = "";
@@ -51,12 +48,10 @@ class Caller {
     Caller(
             @Value("${bench.service}") String service,
             @Value("${bench.calls-per-second}") int callsPerSecond,
-            @Value("${bench.methods:GET}") List<String> methods,
             @LoadBalanced RestClient.Builder builder,
             DiscoveryClient discovery) {
         this.service = service;
         this.callIntervalNanos = TimeUnit.SECONDS.toNanos(1) / callsPerSecond;
-        this.methods = methods.stream().map(HttpMethod::valueOf).toList();
         this.client = builder.build();
         this.discovery = discovery;
     }
@@ -106,20 +101,16 @@ class Caller {
      * @param due planned start. If all threads are busy, the waiting time counts too.
      */
     private void call(long due) {
-        HttpMethod method = methods.get(ThreadLocalRandom.current().nextInt(methods.size()));
         String result;
         try {
             String port =
-                    client.method(method)
-                            .uri("http://" + service + "/port")
-                            .retrieve()
-                            .body(String.class);
+                    client.get().uri("http://" + service + "/port").retrieve().body(String.class);
             result = "ok " + port;
         } catch (RestClientException | IllegalStateException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             result = "failed " + cause.getClass().getSimpleName();
         }
-        Report.print("call", due, System.nanoTime(), result, method);
+        Report.print("call", due, System.nanoTime(), result);
     }
 
     @PreDestroy

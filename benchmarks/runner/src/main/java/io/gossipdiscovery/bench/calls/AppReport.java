@@ -98,6 +98,6 @@ final class AppReport {
     synchronized Optional<Call> firstCallTo(String provider) {
         return calls.stream()
                 .filter(call -> call.isOk() && call.detail().equals(provider))
-                .min(Comparator.comparingLong(Call::due));
+                .min(Comparator.comparingLong(Call::end));
     }
 }

@@ -34,12 +34,8 @@ final class CallTest implements AutoCloseable {
     private final AppProcess caller;
     private final List<AppProcess> providers = new ArrayList<>();
 
-    /**
-     * Starts all applications and waits until the caller makes all calls in time.
-     *
-     * @param isRetrying whether Spring retries a failed call once, on another instance
-     */
-    CallTest(Discovery discovery, boolean isRetrying, int providerCount, int callsPerSecond) {
+    /** Starts all applications and waits until the caller makes all calls in time. */
+    CallTest(Discovery discovery, int providerCount, int callsPerSecond) {
         this.discovery = discovery;
         this.callsPerSecond = callsPerSecond;
         server = discovery.startServer();
@@ -57,7 +53,7 @@ final class CallTest implements AutoCloseable {
                         "spring.http.clients.imperative.factory=jdk",
                         "spring.http.clients.connect-timeout=1s",
                         "spring.http.clients.read-timeout=2s",
-                        "spring.cloud.loadbalancer.retry.enabled=" + isRetrying);
+                        "spring.cloud.loadbalancer.retry.enabled=false");
         caller.port();
         providers.forEach(this::awaitFirstCall);
         RealCluster.pause(WARM_UP);
@@ -84,15 +80,17 @@ final class CallTest implements AutoCloseable {
         return provider;
     }
 
-    /** Waits until a provider gets a call. Returns the time from when it was ready until then. */
+    /**
+     * Waits until a provider answers a call. Returns the time from when it was ready until then.
+     */
     long awaitFirstCall(AppProcess provider) {
         String port = provider.port();
         RealCluster.await(
                 "a new provider gets calls",
                 () -> caller.report().firstCallTo(port).isPresent(),
                 () -> "only these providers are known: " + caller.report().listed());
-        long due = caller.report().firstCallTo(port).orElseThrow().due();
-        return due - provider.report().readyAt();
+        long answered = caller.report().firstCallTo(port).orElseThrow().end();
+        return answered - provider.report().readyAt();
     }
 
     void awaitAllListed() {

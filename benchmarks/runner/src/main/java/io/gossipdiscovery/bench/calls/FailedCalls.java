@@ -13,31 +13,17 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/**
- * Counts the calls that fail when an instance is killed, stopped or frozen.
- *
- * @param isRetrying whether Spring retries a failed call once, on another instance
- * @param repeats usual number of repetitions
- * @param watchTime how long to count after each fault
- */
-public record FailedCalls(Discovery discovery, boolean isRetrying, int repeats, Duration watchTime)
-        implements Benchmark {
+/** Counts the calls that fail when an instance is killed, stopped or frozen. */
+public record FailedCalls(Discovery discovery) implements Benchmark {
     private static final Duration FREEZE_TIME = Duration.ofSeconds(10);
 
-    /** Runs a part of the faults, for systems that need a minute to recover from each. */
-    public List<Row> runShort() {
-        List<Row> rows = new ArrayList<>(end("kill -9", ChildProcess::kill, 2, 20));
-        rows.add(end("SIGTERM", ChildProcess::terminate, 2, 20).get(0));
-        rows.add(freeze(3, 200));
-        return rows;
-    }
+    /** How long calls are counted. Eureka and ZooKeeper may need a minute to notice a fault. */
+    private static final Duration WATCH_TIME = Duration.ofSeconds(75);
 
     @Override
     public List<Row> run() {
-        List<Row> rows = new ArrayList<>();
-        rows.addAll(end("kill -9", ChildProcess::kill, 2, 20));
-        rows.addAll(end("SIGTERM", ChildProcess::terminate, 2, 20));
-        rows.addAll(end("kill -9", ChildProcess::kill, 2, 200));
+        List<Row> rows = new ArrayList<>(end("kill -9", ChildProcess::kill, 2, 20));
+        rows.add(end("SIGTERM", ChildProcess::terminate, 2, 20).get(0));
         rows.add(freeze(3, 200));
         return rows;
     }
@@ -47,13 +33,13 @@ public record FailedCalls(Discovery discovery, boolean isRetrying, int repeats, 
         List<CallResults> results = new ArrayList<>();
         Durations unlisted = new Durations();
         Durations firstCall = new Durations();
-        try (CallTest test = new CallTest(discovery, isRetrying, providers, callsPerSecond)) {
-            for (int i = 0; i < Benchmark.repeats(repeats); i++) {
+        try (CallTest test = new CallTest(discovery, providers, callsPerSecond)) {
+            for (int i = 0; i < Benchmark.repeats(1); i++) {
                 RealCluster.pauseRandomly();
                 AppProcess provider = test.oldestProvider();
                 long start = System.nanoTime();
                 end.accept(provider.process());
-                RealCluster.pause(watchTime);
+                RealCluster.pause(WATCH_TIME);
                 results.add(test.callsSince(start));
                 OptionalLong since = test.report().unlistedSince(provider.port());
                 since.ifPresent(time -> unlisted.add(time - start));
@@ -64,13 +50,13 @@ public record FailedCalls(Discovery discovery, boolean isRetrying, int repeats, 
         return List.of(
                 row(what, results),
                 Row.of(what + ": no longer listed after", "%s", unlisted),
-                Row.of(what + ": new instance gets its first call after", "%s", firstCall));
+                Row.of(what + ": new instance answers its first call after", "%s", firstCall));
     }
 
     private Row freeze(int providers, int callsPerSecond) {
         List<CallResults> results = new ArrayList<>();
-        try (CallTest test = new CallTest(discovery, isRetrying, providers, callsPerSecond)) {
-            for (int i = 0; i < Benchmark.repeats(repeats); i++) {
+        try (CallTest test = new CallTest(discovery, providers, callsPerSecond)) {
+            for (int i = 0; i < Benchmark.repeats(1); i++) {
                 RealCluster.pauseRandomly();
                 ChildProcess provider = test.oldestProvider().process();
                 long start = provider.freeze();
@@ -84,8 +70,7 @@ public record FailedCalls(Discovery discovery, boolean isRetrying, int repeats, 
     }
 
     private String what(String fault, int providers, int callsPerSecond) {
-        return "%s, one of %d at %d calls/s%s"
-                .formatted(fault, providers, callsPerSecond, isRetrying ? " with one retry" : "");
+        return "%s, one of %d at %d calls/s".formatted(fault, providers, callsPerSecond);
     }
 
     private static Row row(String what, List<CallResults> results) {

@@ -11,8 +11,7 @@ import java.util.List;
 public enum Launch {
     /** Runs the executable jar that the build makes. */
     ONE_JAR,
-    /** Runs the application from Spring Boot's extracted layout. */
-    EXTRACTED,
+
     /** Runs the extracted layout with an archive for class data sharing. */
     CDS,
     /** Runs the extracted layout with the ahead-of-time cache of Java 25 and later. */
@@ -30,7 +29,7 @@ public enum Launch {
     List<String> prepare(String name, List<String> properties)
             throws IOException, InterruptedException {
         Path jar = this == ONE_JAR ? AppProcess.jar(name) : extract(name);
-        if (this == ONE_JAR || this == EXTRACTED) {
+        if (this == ONE_JAR) {
             return List.of("-jar", jar.toString());
         }
         Path archive = jar.resolveSibling("classes");

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.bench.cluster;
 
-import static io.gossipdiscovery.internal.config.Setting.LIFELINES;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 
@@ -36,10 +35,10 @@ import java.util.List;
  * </pre>
  */
 final class ManyNodes {
-    private static final String KEY = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
+    static final String KEY = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
     private static final String SERVICE = "app";
-    private static final String HOST = "127.0.0.1";
-    private static final int SEED_PORT = 10_000;
+    static final String HOST = "127.0.0.1";
+    static final int SEED_PORT = 10_000;
 
     /**
      * Pause between two starts. Without it, the nodes leave no CPU for the compiler of a new JVM.
@@ -51,12 +50,6 @@ final class ManyNodes {
      * probe.timeout}. They then suspect each other, which costs still more CPU.
      */
     private static final int MAX_NODES_WITH_DEFAULT_TIMES = 250;
-
-    /**
-     * With the default of three lifelines, a node needs ten file descriptors. A process may often
-     * have only 20,000, so in larger clusters each node has one lifeline.
-     */
-    private static final int MAX_NODES_WITH_DEFAULT_LIFELINES = 1_800;
 
     private final List<GossipDiscovery> nodes = new ArrayList<>();
     private final List<InstanceCount> counts = new ArrayList<>();
@@ -114,7 +107,7 @@ final class ManyNodes {
                     config.with(PROBE_INTERVAL, Duration.ofSeconds(5))
                             .with(PROBE_TIMEOUT, Duration.ofMillis(1600));
         }
-        return clusterSize > MAX_NODES_WITH_DEFAULT_LIFELINES ? config.with(LIFELINES, 1) : config;
+        return config;
     }
 
     private long register(String id) {

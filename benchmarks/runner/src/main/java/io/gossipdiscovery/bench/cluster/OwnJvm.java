@@ -1,4 +1,4 @@
-package io.gossipdiscovery.bench.sites;
+package io.gossipdiscovery.bench.cluster;
 
 import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Row;
@@ -11,50 +11,28 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Runs a measurement in a JVM and a network namespace of its own, and reads its rows. */
-final class OwnJvm implements Benchmark {
+record OwnJvm(String title, Class<?> main, List<String> arguments) implements Benchmark {
     private static final String SEPARATOR = "\t";
-
-    private final String title;
-    private final Class<?> main;
-    private final int heapMegabytes;
-    private final int size;
-
-    /**
-     * Describes the JVM.
-     *
-     * @param size the argument of the main method
-     */
-    OwnJvm(String title, Class<?> main, int heapMegabytes, int size) {
-        this.title = title;
-        this.main = main;
-        this.heapMegabytes = heapMegabytes;
-        this.size = size;
-    }
 
     /** Passes a row from the measuring JVM to the runner. */
     static void print(String what, String format, Object... values) {
         System.out.println(what + SEPARATOR + Row.of(what, format, values).measured());
     }
 
-    static long usedHeap() {
-        System.gc();
-        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-    }
-
     @Override
     public List<Row> run() throws IOException, InterruptedException {
         List<String> command =
-                List.of(
-                        ChildProcess.java(),
-                        "-Xms" + heapMegabytes + "m",
-                        "-Xmx" + heapMegabytes + "m",
-                        "-XX:+UseParallelGC",
-                        "-XX:+UseTransparentHugePages",
-                        "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        main.getName(),
-                        Integer.toString(size));
+                new ArrayList<>(
+                        List.of(
+                                ChildProcess.java(),
+                                "-Xms2g",
+                                "-XX:+UseParallelGC",
+                                "-XX:+UseTransparentHugePages",
+                                "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                main.getName()));
+        command.addAll(arguments);
         try (Namespace namespace = Namespace.open()) {
             Process process =
                     new ProcessBuilder(namespace.inside(command))
@@ -65,7 +43,6 @@ final class OwnJvm implements Benchmark {
             for (String line = output.readLine(); line != null; line = output.readLine()) {
                 String[] cells = line.split(SEPARATOR);
                 rows.add(new Row(title + ": " + cells[0], cells[1]));
-                System.out.println(rows.get(rows.size() - 1)); // a run takes minutes
             }
             if (process.waitFor() != 0) {
                 throw new IllegalStateException(title + " failed after " + rows);
