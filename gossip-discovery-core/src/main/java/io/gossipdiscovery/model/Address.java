@@ -84,7 +84,8 @@ public record Address(@UnstableApi long high, @UnstableApi long low, int port)
      * @throws IllegalArgumentException if the text is something else, such as a host name
      */
     public static Address of(String literal, int port) {
-        String text = literal.replaceFirst("^\\[(.*)]$", "$1");
+        boolean hasBrackets = literal.startsWith("[") && literal.endsWith("]");
+        String text = hasBrackets ? literal.substring(1, literal.length() - 1) : literal;
         boolean isV6 = text.indexOf(':') >= 0 && text.indexOf('%') < 0;
         if (isV6 || V4.matcher(text).matches()) {
             try {

@@ -20,7 +20,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -95,11 +94,11 @@ public final class CatalogKeeper {
                     links.replace(before, member);
                     services.addAll(announcements.replace(address, member));
                 });
-        services.addAll(unconfirmed.servicesFrom(changes.keySet()));
+        if (!unconfirmed.isEmpty()) {
+            services.addAll(unconfirmed.servicesFrom(changes.keySet()));
+        }
         services.forEach(this::relist);
-        services.addAll(
-                unconfirmed.endReplaced(
-                        changes.values().stream().filter(Objects::nonNull).toList()));
+        services.addAll(unconfirmed.endReplaced(changes.values()));
         publish(services);
         return catalog;
     }
@@ -133,7 +132,7 @@ public final class CatalogKeeper {
         if (!services.isEmpty()) {
             publish(services);
         }
-        return checks.start(ports.open(), ports.isEmpty() ? 0 : peers(), nowNanos);
+        return checks.start(ports.open(), peers(), nowNanos);
     }
 
     /** Returns in how many nanoseconds to call {@link #advance} again, if anything is pending. */
@@ -166,13 +165,13 @@ public final class CatalogKeeper {
     private void publish(Set<String> changed) {
         Set<String> services = new TreeSet<>(changed);
         List<Site> latest = links.sites(unconfirmed.sitesByNode());
-        if (!statesOf(latest).equals(statesOf(sites))) {
+        if (!latest.equals(sites) && !statesOf(latest).equals(statesOf(sites))) {
             services.addAll(listings.keySet());
             services.addAll(catalog.keys());
         }
         sites = latest;
         Map<String, SiteLink.State> states = new HashMap<>();
-        statesOf(sites).forEach(it -> states.put(it.getKey(), it.getValue()));
+        sites.forEach(it -> states.put(it.name(), it.state()));
 
         for (String service : services) {
             List<Announcement> inDoubt = new ArrayList<>(unconfirmed.of(service));
@@ -182,8 +181,10 @@ public final class CatalogKeeper {
             inDoubt.removeIf(it -> !it.instance.canBeProbed());
             checked.compute(service, (key, old) -> inDoubt.isEmpty() ? null : inDoubt);
         }
-        ports.update(checked.values(), checked.isEmpty() ? 0 : contacts());
-        services.addAll(ports.takeChanges());
+        if (!checked.isEmpty() || !ports.isEmpty()) {
+            ports.update(checked.values(), contacts());
+            services.addAll(ports.takeChanges());
+        }
 
         Map<String, CatalogSnapshot.Service> next = new HashMap<>();
         services.forEach(it -> next.put(it, service(it, states)));

@@ -176,6 +176,10 @@ public final class PortChecks {
                                 !wanted.containsKey(it.getKey())
                                         && mayForget(it.getValue(), nowNanos));
         isIdle = wanted.isEmpty();
+        if (isIdle) {
+            waitNanos = INTERVAL_NANOS;
+            return List.of();
+        }
         List<Check> started = startDue(wanted.values(), nowNanos);
         waitNanos =
                 wanted.values().stream()

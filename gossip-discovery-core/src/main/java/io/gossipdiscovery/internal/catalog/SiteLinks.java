@@ -53,6 +53,9 @@ final class SiteLinks {
      */
     List<Site> sites(Map<NodeId, Set<String>> unconfirmed) {
         gone.keySet().retainAll(unconfirmed.keySet());
+        if (live.isEmpty() && gone.isEmpty()) {
+            return List.of();
+        }
         List<Site.Link> links = new ArrayList<>();
         live.values().forEach(links::addAll);
         gone.values().stream()

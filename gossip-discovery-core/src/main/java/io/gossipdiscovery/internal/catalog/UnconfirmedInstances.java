@@ -10,6 +10,8 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -84,7 +86,8 @@ public final class UnconfirmedInstances {
 
     /** Returns the last announcements of the unconfirmed instances of a service, oldest first. */
     List<Announcement> of(String service) {
-        return rows.getOrDefault(service, List.of()).stream().map(Row::last).toList();
+        List<Row> ofService = rows.get(service);
+        return ofService == null ? List.of() : ofService.stream().map(Row::last).toList();
     }
 
     boolean isEmpty() {
@@ -173,9 +176,16 @@ public final class UnconfirmedInstances {
     }
 
     /** Ends the instances whose address a replying member uses, and returns their services. */
-    Set<String> endReplaced(Collection<Member> changed) {
-        for (Member member : hasNewRows ? announcements.members() : changed) {
-            if (!isEmpty() && member.status().isLive() && !member.isUnresponsive()) {
+    Set<String> endReplaced(Collection<@Nullable Member> changed) {
+        Collection<? extends @Nullable Member> members = changed;
+        if (hasNewRows) {
+            members = announcements.members();
+        }
+        for (Member member : members) {
+            if (!isEmpty()
+                    && member != null
+                    && member.status().isLive()
+                    && !member.isUnresponsive()) {
                 used.add(new Target(member.id().address().host(), member.id().address().port()));
                 member.instances().forEach(it -> used.add(Target.of(it)));
             }

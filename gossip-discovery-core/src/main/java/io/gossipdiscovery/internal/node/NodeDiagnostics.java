@@ -110,6 +110,11 @@ public final class NodeDiagnostics implements Diagnostics {
         return node.history().explain(address);
     }
 
+    /** Returns only the status of an {@link Explanation}, which takes no look at other members. */
+    public Explanation.Status status(Address address) {
+        return node.history().status(address);
+    }
+
     /** Returns what happened in the last hour: up to 500 entries, oldest first. */
     public List<HistoryEntry> history() {
         return node.history().entries();

@@ -165,6 +165,11 @@ public final class History implements MemberListener {
         return new NodeActivity(lastReply, isolatedSince, minutes.list(), rejections.list(now()));
     }
 
+    public synchronized Explanation.Status status(Address address) {
+        MemberHistory known = members.get(address);
+        return known == null ? Explanation.Status.NONE : known.status;
+    }
+
     public synchronized Explanation explain(Address address) {
         MemberHistory known = members.getOrDefault(address, new MemberHistory(this));
         List<Step> steps = List.copyOf(known.steps);

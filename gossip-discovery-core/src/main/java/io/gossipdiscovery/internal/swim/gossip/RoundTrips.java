@@ -129,9 +129,14 @@ public final class RoundTrips {
      * the delay that affects all members. Returns 0 if there are fewer samples.
      */
     private long commonDelayNanos() {
-        return recent.size() < SLOW_IN_A_ROW
-                ? 0
-                : recent.stream().limit(SLOW_IN_A_ROW).mapToLong(Sample::nanos).min().orElse(0);
+        if (recent.size() < SLOW_IN_A_ROW) {
+            return 0;
+        }
+        long shortest = Long.MAX_VALUE;
+        for (int i = 0; i < SLOW_IN_A_ROW; i++) {
+            shortest = Math.min(shortest, recent.get(i).nanos);
+        }
+        return shortest;
     }
 
     private long timeoutFor(long roundTripNanos, long minNanos) {

@@ -63,6 +63,12 @@ final class ClusterDescriber {
      */
     private static final int MAX_ENDED = 10;
 
+    /**
+     * Only this many of the members that have left are described, and as many dead ones: the most
+     * recent, plus those that still have instances in the catalog.
+     */
+    static final int MAX_DEPARTED = 50;
+
     private final RunningNode running;
     private final @Nullable GossipServiceRegistry registry;
     private final ApplicationRouting routing;
@@ -92,7 +98,7 @@ final class ClusterDescriber {
         this.running = running;
         this.registry = registry;
         this.routing = routing;
-        members = running.members();
+        List<Member> all = running.members();
         // Read the stopped instances after the members. An instance is recorded as stopped before
         // it is removed from the members, so one that stops right now appears in at least one of
         // the two lists.
@@ -117,6 +123,25 @@ final class ClusterDescriber {
                     .filter(it -> it.site().isEmpty())
                     .forEach(localEntries::add);
         }
+        Set<NodeId> hidden = olderDepartures(all, MemberStatus.LEFT);
+        hidden.addAll(olderDepartures(all, MemberStatus.DEAD));
+        localEntries.forEach(it -> hidden.remove(it.node()));
+        members = all.stream().filter(it -> !hidden.contains(it.id())).toList();
+    }
+
+    private Set<NodeId> olderDepartures(List<Member> all, MemberStatus status) {
+        Map<NodeId, Instant> times = new HashMap<>();
+        for (Member it : all) {
+            if (it.status() == status) {
+                Instant since = running.diagnostics().status(it.id().address()).since();
+                times.put(it.id(), Objects.requireNonNullElse(since, Instant.MIN));
+            }
+        }
+        return times.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                .skip(MAX_DEPARTED)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /**
@@ -231,7 +256,7 @@ final class ClusterDescriber {
                 service -> services.computeIfAbsent(service, name -> new ArrayList<>());
         for (Member member : members.stream().sorted(Comparator.comparing(Member::id)).toList()) {
             if (member.status() != MemberStatus.LEFT) {
-                Status status = running.diagnostics().explain(member.id().address()).status();
+                Status status = running.diagnostics().status(member.id().address());
                 for (Instance it : member.instances()) {
                     describe(member, it, status).ifPresent(listOf.apply(it.service())::add);
                 }

@@ -90,6 +90,22 @@ class AbsentServicesTest {
     }
 
     @Test
+    void onlyTheMostRecentDeparturesAreListed() {
+        List<String> ids = new ArrayList<>();
+        for (int i = 0; i < ClusterDescriber.MAX_DEPARTED + 5; i++) {
+            GossipDiscovery job = startNode("jobs", 9000 + i, 0);
+            ids.add(job.self().toString());
+            job.leave(LIMIT).join();
+        }
+        awaitField("/jobs", "$.state", "NO_INSTANCE");
+
+        assertThat(JsonPath.<List<String>>read(get(""), "$.members[?(@.status == 'LEFT')].id"))
+                .hasSize(ClusterDescriber.MAX_DEPARTED)
+                .contains(ids.get(ids.size() - 1))
+                .doesNotContain(ids.get(0));
+    }
+
+    @Test
     void aRestartInPlaceLeavesNoDeadInstance() {
         GossipDiscovery first = startNode("carts", 8084, 0);
         first.close();
