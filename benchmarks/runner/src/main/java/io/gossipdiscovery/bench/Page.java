@@ -36,20 +36,12 @@ record Page(Path repository) {
         blocks.put("libraries", Files.readString(libraries.resolve("tables.md")));
         blocks.put(
                 "cluster",
-                table(
-                        "kill",
-                        "silent-host",
-                        "freeze",
-                        "leave",
-                        "metadata",
-                        "start",
-                        "loss",
-                        "partition"));
-        blocks.put("large-cluster", table("250-nodes", "1000-nodes"));
-        blocks.put("calls", table("calls", "restart"));
+                table("kill", "silent-host", "freeze", "leave", "metadata", "loss", "partition"));
+
+        blocks.put("large-cluster", table("1000-nodes"));
         measure("outlier");
         blocks.put("outlier", Files.readString(FaultyInstance.directory().resolve("tables.md")));
-        blocks.put("cost", table("cost", "cost-cds"));
+        blocks.put("cost", table("cost"));
         Map<String, List<Row>> registries = new LinkedHashMap<>();
         registries.put("gossip-discovery", measure("compare-gossip"));
         registries.put("Eureka", measure("compare-eureka"));

@@ -26,11 +26,18 @@ public final class IdleApplication implements Benchmark {
     public List<Row> run() {
         Discovery.Server server = Discovery.EUREKA.startServer().orElseThrow();
         try {
-            List<String> encrypted = new ArrayList<>(Discovery.GOSSIP.clientProperties(""));
-            encrypted.add("gossip.discovery.key=AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=");
+            List<String> settings = new ArrayList<>(Discovery.GOSSIP.clientProperties(""));
+            // Use the timing of production. On loopback, a node would probe twice as often, and
+            // search all default ports.
+            settings.addAll(
+                    List.of(
+                            "gossip.discovery.preset=lan",
+                            "gossip.discovery.seeds=127.0.0.1:7946"));
+            settings.add(
+                    "gossip.discovery.security.key=AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=");
             List<List<AppProcess>> groups =
                     List.of(
-                            start(Discovery.GOSSIP, encrypted),
+                            start(Discovery.GOSSIP, settings),
                             start(Discovery.GOSSIP, List.of("gossip.discovery.enabled=false")),
                             start(
                                     Discovery.EUREKA,

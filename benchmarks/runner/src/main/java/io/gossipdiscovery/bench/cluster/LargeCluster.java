@@ -14,9 +14,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.LongStream;
 
-/**
- * Thousands of real nodes in one cluster: its start, what it costs when idle, changes and kills.
- */
+/** Hundreds of real nodes in one cluster: its start, changes and kills. */
 public final class LargeCluster implements Benchmark {
     /** Heap for each member that a node knows, with room for the garbage collector. */
     private static final long HEAP_BYTES_PER_MEMBER = 2_200;
@@ -25,8 +23,6 @@ public final class LargeCluster implements Benchmark {
 
     /** After this time, all lifelines are open and probes have their usual rate. */
     private static final Duration SETTLE_TIME = Duration.ofSeconds(40);
-
-    private static final Duration IDLE_TIME = Duration.ofSeconds(20);
 
     private final int nodes;
     private final List<Jvm> jvms = new ArrayList<>();
@@ -48,7 +44,6 @@ public final class LargeCluster implements Benchmark {
         try (Namespace namespace = Namespace.open()) {
             start(namespace);
             RealCluster.pause(SETTLE_TIME);
-            idle(namespace);
             change();
             kill();
             report("suspicions of live nodes", "%d", ask("counter refutations").sum());
@@ -88,18 +83,6 @@ public final class LargeCluster implements Benchmark {
         jvm.ask("start " + instances + " " + count + " " + nodes);
         instances += count;
         return jvm;
-    }
-
-    private void idle(Namespace namespace) {
-        Namespace.Traffic traffic = namespace.traffic();
-        long cpuMillis = cpuMillis();
-        RealCluster.pause(IDLE_TIME);
-        double nodeSeconds = (double) nodes * IDLE_TIME.toSeconds();
-        report(
-                "an idle node in a second",
-                "%.2f ms of CPU, %.0f bytes",
-                (cpuMillis() - cpuMillis) / nodeSeconds,
-                namespace.traffic().since(traffic).bytes() / nodeSeconds);
     }
 
     private void change() {

@@ -47,6 +47,8 @@ public final class MeasuringProcess {
 
     private void run(List<String> names) throws Exception {
         if (names.contains("start")) {
+            // The first start mostly measures the compiler, and could use up the time for repeats.
+            ClusterStart.measure(library, nodes);
             repeat(() -> ClusterStart.measure(library, nodes));
         }
         if (names.equals(List.of("start"))) {
