@@ -48,7 +48,6 @@ public final class Benchmarks {
                 List.of(new PacketLoss(32, 20), new PacketLoss(32, 30), new PacketLoss(32, 40)));
         all.put("partition", List.of(new Partition(32)));
         all.put("idle", List.of(new IdleTraffic(10), new IdleTraffic(32), new IdleTraffic(100)));
-        all.put("250-nodes", List.of(new LargeCluster(250)));
         all.put("1000-nodes", List.of(new LargeCluster(1_000)));
         all.put("outlier", List.of(new FaultyInstance()));
         for (Discovery discovery : Discovery.values()) {

@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Measures everything that {@code docs/reference/benchmarks.md} shows, and replaces all its tables
- * at once. The comparison of the libraries must have run just before.
+ * Measures the marked tables of {@code docs/reference/benchmarks.md}, and replaces them all at
+ * once. The comparison of the libraries must have run just before.
  */
 record Page(Path repository) {
     private static final Pattern BLOCK =

@@ -156,7 +156,7 @@ public final class CatalogSnapshot implements Catalog {
         }
         List<Site> nextSites = new ArrayList<>();
         for (Site site : linked) {
-            List<String> imported = hasSameImports ? importsOf(site) : importsOf(site, next);
+            List<String> imported = hasSameImports ? knownImportsOf(site) : importsOf(site, next);
             nextSites.add(new Site(site.name(), site.links(), imported));
         }
         if (next == byService && nextSites.equals(sites)) {
@@ -169,7 +169,7 @@ public final class CatalogSnapshot implements Catalog {
                 version + 1, next, log, reuse(nextSites, sites), lastHome, router);
     }
 
-    private List<String> importsOf(Site site) {
+    private List<String> knownImportsOf(Site site) {
         return sites.stream()
                 .filter(it -> it.name().equals(site.name()))
                 .findAny()

@@ -140,11 +140,14 @@ final class EndedInstances {
                         last == null ? List.<Instance>of() : last.instances(), after.instances());
         // Remove an instance from the list of stopped instances when it comes back. If the same
         // process registers it again, any status will do. A new process must report it as UP.
-        for (Instance instance : change.after()) {
+        Set<Identity> all = identities(change.after());
+        Set<Identity> up =
+                identities(change.after().stream().filter(EndedInstances::isUp).toList());
+        if (!all.isEmpty() && !ended.isEmpty()) {
             removeIf(
                     it ->
-                            Identity.matches(it.instance(), instance)
-                                    && (isUp(instance) || it.node().equals(after.id())));
+                            (it.node().equals(after.id()) ? all : up)
+                                    .contains(Identity.of(it.instance())));
         }
         Set<Instance.Key> kept = new HashSet<>();
         change.after().forEach(instance -> kept.add(instance.key()));
@@ -296,10 +299,6 @@ final class EndedInstances {
      * within a node.
      */
     private record Identity(Instance.Key key, String host, int port) {
-        static boolean matches(Instance one, Instance other) {
-            return one.key().equals(other.key()) && of(one).equals(of(other));
-        }
-
         static Identity of(Instance instance) {
             return new Identity(instance.key(), instance.host(), instance.port());
         }

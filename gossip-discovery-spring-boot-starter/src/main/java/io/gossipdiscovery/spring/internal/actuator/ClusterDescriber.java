@@ -64,8 +64,8 @@ final class ClusterDescriber {
     private static final int MAX_ENDED = 10;
 
     /**
-     * Only this many of the members that have left are described, and as many dead ones: the most
-     * recent, plus those that still have instances in the catalog.
+     * Of the members that have left, only this many recent ones are described. Dead members have no
+     * limit, which would understate an outage.
      */
     static final int MAX_DEPARTED = 50;
 
@@ -98,7 +98,7 @@ final class ClusterDescriber {
         this.running = running;
         this.registry = registry;
         this.routing = routing;
-        List<Member> all = running.members();
+        members = running.members();
         // Read the stopped instances after the members. An instance is recorded as stopped before
         // it is removed from the members, so one that stops right now appears in at least one of
         // the two lists.
@@ -123,16 +123,12 @@ final class ClusterDescriber {
                     .filter(it -> it.site().isEmpty())
                     .forEach(localEntries::add);
         }
-        Set<NodeId> hidden = olderDepartures(all, MemberStatus.LEFT);
-        hidden.addAll(olderDepartures(all, MemberStatus.DEAD));
-        localEntries.forEach(it -> hidden.remove(it.node()));
-        members = all.stream().filter(it -> !hidden.contains(it.id())).toList();
     }
 
-    private Set<NodeId> olderDepartures(List<Member> all, MemberStatus status) {
+    private Set<NodeId> olderDepartures() {
         Map<NodeId, Instant> times = new HashMap<>();
-        for (Member it : all) {
-            if (it.status() == status) {
+        for (Member it : members) {
+            if (it.status() == MemberStatus.LEFT) {
                 Instant since = running.diagnostics().status(it.id().address()).since();
                 times.put(it.id(), Objects.requireNonNullElse(since, Instant.MIN));
             }
@@ -141,7 +137,7 @@ final class ClusterDescriber {
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
                 .skip(MAX_DEPARTED)
                 .map(Map.Entry::getKey)
-                .collect(Collectors.toCollection(HashSet::new));
+                .collect(Collectors.toSet());
     }
 
     /**
@@ -240,7 +236,9 @@ final class ClusterDescriber {
     }
 
     List<MemberDescriptor> members() {
+        Set<NodeId> omitted = olderDepartures();
         return members.stream()
+                .filter(it -> !omitted.contains(it.id()))
                 .map(
                         it ->
                                 MemberDescriptor.of(

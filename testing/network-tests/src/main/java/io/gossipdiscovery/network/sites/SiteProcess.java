@@ -66,8 +66,7 @@ final class SiteProcess {
     /** Event loops report facts, and must not wait for the output. */
     private final Executor printer = Executors.newSingleThreadExecutor();
 
-    private SiteProcess(
-            String site, String network, String cluster, boolean isPatient, String weightFile) {
+    private SiteProcess(String site, String network, String cluster, String weightFile) {
         this.weightFile = weightFile;
         this.site = site;
         this.network = network;
@@ -76,20 +75,15 @@ final class SiteProcess {
                         .cluster(cluster)
                         .key(Sites.key(site))
                         .seeds(network + "1:7946", network + "3:7946");
+        // Probes wait longer, so that a busy machine causes no suspicion.
         config =
-                isPatient
-                        ? lan.with(PROBE_INTERVAL, Duration.ofMillis(2_500))
-                                .with(PROBE_TIMEOUT, Duration.ofMillis(800))
-                        : lan;
+                lan.with(PROBE_INTERVAL, Duration.ofMillis(2_500))
+                        .with(PROBE_TIMEOUT, Duration.ofMillis(800));
     }
 
-    /**
-     * The arguments are the site, the start of its addresses, the cluster, "is patient" and the
-     * weight file.
-     */
+    /** The arguments are the site, the start of its addresses, the cluster and the weight file. */
     public static void main(String[] args) throws IOException {
-        var process =
-                new SiteProcess(args[0], args[1], args[2], Boolean.parseBoolean(args[3]), args[4]);
+        var process = new SiteProcess(args[0], args[1], args[2], args[3]);
         Executor commands = Executors.newCachedThreadPool();
         new BufferedReader(new InputStreamReader(System.in, UTF_8))
                 .lines()

@@ -42,7 +42,6 @@ public final class Sites implements AutoCloseable {
 
     private final Path directory;
     private final Wan wan;
-    private final boolean isPatient;
     private final Facts facts = new Facts();
     private final List<ChildProcess> processes = new ArrayList<>();
     private final List<ChildProcess> programs = new ArrayList<>();
@@ -52,13 +51,8 @@ public final class Sites implements AutoCloseable {
     private final AtomicInteger commands = new AtomicInteger();
     private final List<CompletableFuture<String>> starts = new ArrayList<>();
 
-    /**
-     * Creates the network, without any node.
-     *
-     * @param isPatient whether probes wait 0.8 s, so that a busy machine causes no suspicion
-     */
-    public Sites(boolean isPatient, String... sites) throws IOException {
-        this.isPatient = isPatient;
+    /** Creates the network, without any node. */
+    public Sites(String... sites) throws IOException {
         wan = new Wan(List.of(sites));
         directory = Files.createTempDirectory("sites");
         write("hosts", "127.0.0.1 localhost\n");
@@ -70,8 +64,8 @@ public final class Sites implements AutoCloseable {
      * 5. eu has links to us and ap, in this order. us and ap have neither a link nor a working
      * wire.
      */
-    public static Sites three(boolean isPatient) throws IOException {
-        Sites sites = new Sites(isPatient, "eu", "us", "ap");
+    public static Sites three() throws IOException {
+        Sites sites = new Sites("eu", "us", "ap");
         try {
             sites.wan.cut("us", "ap");
             for (String site : List.of("eu", "us", "ap")) {
@@ -178,7 +172,6 @@ public final class Sites implements AutoCloseable {
                         site,
                         network,
                         CLUSTER,
-                        "" + isPatient,
                         directory.resolve(site + ".weight").toString());
         for (int node : numbers) {
             nodes(site).put(node, process);

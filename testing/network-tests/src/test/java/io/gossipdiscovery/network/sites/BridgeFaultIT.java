@@ -61,7 +61,7 @@ class BridgeFaultIT {
 
     @Test
     void onlyAKilledProviderLeavesTheLists() throws IOException {
-        try (Sites two = new Sites(true, NETWORKS.toArray(String[]::new))) {
+        try (Sites two = new Sites(NETWORKS.toArray(String[]::new))) {
             sites = two;
             startBridgesAndCaller();
             startProviders("eu", FIRST_PROVIDER, 20);

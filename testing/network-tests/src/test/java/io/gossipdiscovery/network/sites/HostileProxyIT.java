@@ -19,7 +19,7 @@ class HostileProxyIT {
 
     @Test
     void replayedAndAlteredAnswersChangeNothing() throws IOException {
-        try (Sites sites = new Sites(true, "eu", "us")) {
+        try (Sites sites = new Sites("eu", "us")) {
             linkThroughProxy(sites);
             sites.register("us", "ledger", 3, 4);
             sites.await("eu", listed("ledger--us"), sites.hosts("us", 3, 4));

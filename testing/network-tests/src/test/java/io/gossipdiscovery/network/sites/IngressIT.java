@@ -80,7 +80,7 @@ class IngressIT {
 
     @Test
     void callsFailoverThroughTheIngressAndNeverCircle() throws IOException {
-        try (Sites two = new Sites(true, "east", "west")) {
+        try (Sites two = new Sites("east", "west")) {
             sites = two;
             start();
             callsFailover();

@@ -31,7 +31,7 @@ class LinkFaultIT {
 
     @Test
     void aFailoverThatWouldNotWorkIsReported() throws IOException {
-        try (Sites sites = new Sites(true, "eu", "us")) {
+        try (Sites sites = new Sites("eu", "us")) {
             link(sites);
             assertHealthy(sites);
 
@@ -65,7 +65,7 @@ class LinkFaultIT {
 
     @Test
     void noCallFailsWhileASiteIsDrainedAndBroughtBack() throws IOException {
-        try (Sites sites = Sites.three(true)) {
+        try (Sites sites = Sites.three()) {
             sites.register("us", "orders", 3, 4);
             sites.register("ap", "orders", 3, 4);
             sites.await("eu", called("orders"), sites.hosts("us", 3, 4));
@@ -95,7 +95,7 @@ class LinkFaultIT {
     }
 
     private static void noCallFailsAfter(String name, Consumer<Sites> fault) throws IOException {
-        try (Sites sites = new Sites(true, "eu", "us")) {
+        try (Sites sites = new Sites("eu", "us")) {
             link(sites);
             long beginning = System.nanoTime();
             Calls calls =

@@ -24,7 +24,7 @@ class ThreeSitesIT {
     @Test
     void sitesSurviveCutsAndKills() throws IOException {
         long beginning = System.nanoTime();
-        try (Sites three = Sites.three(true)) {
+        try (Sites three = Sites.three()) {
             sites = three;
             long linked = System.nanoTime();
 
