@@ -56,6 +56,7 @@ class WorkFollowsChangeTest {
                 bytes[round] = many.allocatedBytes() / few.allocatedBytes();
                 packets[round] = many.packets() / few.packets();
             }
+            System.out.printf("Ratios: bytes %.2f, packets %.2f%n", median(bytes), median(packets));
             assertThat(median(bytes)).as("ratio of allocated bytes").isLessThanOrEqualTo(maxBytes);
             assertThat(median(packets)).as("ratio of packets").isLessThanOrEqualTo(maxPackets);
         }

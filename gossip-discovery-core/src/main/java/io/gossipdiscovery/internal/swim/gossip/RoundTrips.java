@@ -10,6 +10,7 @@ import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.model.NodeId;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -117,7 +118,9 @@ public final class RoundTrips {
      * times.
      */
     public long typicalTimeoutNanos(long minNanos) {
-        long[] sorted = recent.stream().mapToLong(Sample::nanos).sorted().toArray();
+        long[] sorted = new long[recent.size()];
+        Arrays.setAll(sorted, i -> recent.get(i).nanos);
+        Arrays.sort(sorted);
         int ignored = Math.min(IGNORED_SLOWEST, sorted.length / 2);
         return sorted.length == 0
                 ? minNanos
