@@ -3,6 +3,8 @@ package io.gossipdiscovery.internal.balancer;
 import io.gossipdiscovery.internal.balancer.BalancerEvent.Kind;
 import io.gossipdiscovery.routing.Failover;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -27,6 +29,9 @@ final class Reporter {
     private final InstanceTable<?> instances;
     private boolean hasLeftSite;
 
+    /** The instance of the latest call, if it was already failing when that call started. */
+    private @Nullable InstanceRecord calledWhileFailing;
+
     Reporter(InstanceTable<?> instances) {
         this.instances = instances;
     }
@@ -36,10 +41,11 @@ final class Reporter {
     }
 
     void callStarted(InstanceRecord record, long nowNanos) {
+        calledWhileFailing = record.health.at(nowNanos) == 0 ? record : null;
         String site = record.candidate.site();
         if (!site.isEmpty() && !hasLeftSite) {
             hasLeftSite = true;
-            Optional<String> text = failover(shares(nowNanos), nowNanos).map(Failover::text);
+            Optional<String> text = failover(shares(nowNanos)).map(Failover::text);
             add(Kind.FAILOVER_STARTED, record, text.orElse("a call goes to " + site));
         } else if (hasLeftSite && !instances.isFailingOver(nowNanos)) {
             hasLeftSite = false;
@@ -72,20 +78,20 @@ final class Reporter {
         }
         Set<Target> called = Set.copyOf(shares.keySet().stream().map(it -> it.target).toList());
         return new Snapshot(
-                called, Map.copyOf(ejections), Map.copyOf(statistics), failover(shares, nowNanos));
+                called, Map.copyOf(ejections), Map.copyOf(statistics), failover(shares));
     }
 
     private Map<InstanceRecord, Double> shares(long nowNanos) {
         return TrafficSplit.byInstance(instances.levels(nowNanos), nowNanos);
     }
 
-    private Optional<Failover> failover(Map<InstanceRecord, Double> shares, long nowNanos) {
+    private Optional<Failover> failover(Map<InstanceRecord, Double> shares) {
         Map<String, Double> sites = new LinkedHashMap<>();
         shares.forEach((it, share) -> sites.merge(it.candidate.site(), share, Double::sum));
         sites.remove("");
-        // The application's routing rules may keep the calls with failing local instances. While
-        // there are such instances, a failover is therefore reported only once a call has left.
-        if (sites.isEmpty() || !hasLeftSite && instances.levels(nowNanos).get(0).site().isEmpty()) {
+        // The application's routing rules may keep the calls with failing local instances.
+        if (sites.isEmpty()
+                || !hasLeftSite && calledWhileFailing != null && !calledWhileFailing.isGone) {
             return Optional.empty();
         }
         long here = shares.keySet().stream().filter(it -> it.candidate.site().isEmpty()).count();
