@@ -3,6 +3,8 @@ package io.gossipdiscovery.spring.internal.actuator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -31,7 +33,8 @@ class ClusterPageTest {
         Path folder = Path.of(ClusterPage.class.getResource("page").toURI());
         try (Stream<Path> files = Files.walk(folder)) {
             assertThat(files.map(file -> folder.toUri().relativize(file.toUri()).toString()))
-                    .filteredOn(name -> name.endsWith(".js") && !name.equals("lib/preact-htm.js"))
+                    .filteredOn(
+                            name -> name.endsWith(".js") && !name.matches("lib/(preact|htm).js"))
                     .isNotEmpty()
                     .allSatisfy(name -> assertThat(html).contains("modules['" + name + "'] = "));
         }
@@ -42,7 +45,7 @@ class ClusterPageTest {
         assertThat(html)
                 .containsPattern(
                         "default-src 'none'; .*"
-                                + "script-src 'sha256-[^']{44}' 'sha256-[^']{44}'; "
+                                + "script-src( 'sha256-[^']{44}'){3}; "
                                 + "style-src 'sha256-[^']{44}'\"");
     }
 
@@ -61,9 +64,10 @@ class ClusterPageTest {
         assertThat(compressed.size()).isLessThan(50_000);
     }
 
-    @Test
-    void containsTheLibraryAsPublished() throws Exception {
-        byte[] library = ClusterPage.read("lib/preact-htm.js").getBytes(StandardCharsets.UTF_8);
+    @ParameterizedTest
+    @ValueSource(strings = {"lib/preact.js", "lib/htm.js"})
+    void containsTheLibraryAsPublished(String file) throws Exception {
+        byte[] library = ClusterPage.read(file).getBytes(StandardCharsets.UTF_8);
         byte[] hash = MessageDigest.getInstance("SHA-256").digest(library);
         assertThat(ClusterPage.read("lib/preact-htm.LICENSE"))
                 .contains("SHA-256: " + HexFormat.of().formatHex(hash));

@@ -1,7 +1,7 @@
-/* Drawing with preact and htm, whose functions preact-htm.js defines. */
+/* Drawing with preact and htm, which preact.js and htm.js define. */
 
-export const html = htmPreact.html;
-export const render = htmPreact.render;
+export const html = htm.bind(preact.h);
+export const render = preact.render;
 
 /**
  * Returns a function that keeps its last result, and calls `work` again only if an argument changes.

@@ -1,11 +1,13 @@
-/* What the page uses of preact-htm.js. That file is not a module: it defines one global name. */
+/* What the page uses of preact.js and htm.js. These files are not modules: each defines one global name. */
 
 /** Elements that preact can put into the document. */
 interface Drawing {
     readonly props: unknown;
 }
 
-declare const htmPreact: {
-    html(parts: TemplateStringsArray, ...values: unknown[]): Drawing;
+declare function htm(this: typeof preact.h, parts: TemplateStringsArray, ...values: unknown[]): Drawing;
+
+declare const preact: {
+    h(type: string, props: object | null, ...children: unknown[]): Drawing;
     render(drawing: Drawing, parent: Element): void;
 };
