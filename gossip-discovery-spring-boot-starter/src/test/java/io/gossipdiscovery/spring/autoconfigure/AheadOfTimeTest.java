@@ -97,6 +97,31 @@ class AheadOfTimeTest {
         }
     }
 
+    @Test
+    void hintsForNativeImagesCoverEventsAndTheirParts() {
+        ReflectionHintsPredicates reflection = RuntimeHintsPredicates.reflection();
+        for (Class<?> type : new Class<?>[] {PriceChanged.class, Price.class}) {
+            assertThat(reflection.onConstructorInvocation(type.getDeclaredConstructors()[0]))
+                    .accepts(hints);
+            assertThat(reflection.onMethodInvocation(type.getRecordComponents()[0].getAccessor()))
+                    .accepts(hints);
+        }
+    }
+
+    @Test
+    void hintsForNativeImagesCoverTheDnsProviderOfSrvSeeds() throws ReflectiveOperationException {
+        Class<?> provider = Class.forName("com.sun.jndi.url.dns.dnsURLContextFactory");
+
+        assertThat(
+                        RuntimeHintsPredicates.reflection()
+                                .onConstructorInvocation(provider.getConstructor()))
+                .accepts(hints);
+    }
+
+    record PriceChanged(Price price) {}
+
+    record Price(int cents) {}
+
     private String source(Class<?> configuration) throws IOException {
         String path = configuration.getName().replace('.', '/') + "__BeanDefinitions.java";
         return Files.readString(generated.resolve(path));
@@ -121,6 +146,7 @@ class AheadOfTimeTest {
             TestPropertyValues.of(
                             "spring.application.name=aot",
                             "eureka.client.enabled=false",
+                            "gossip.discovery.event-types=" + PriceChanged.class.getName(),
                             "spring.cloud.gateway.server.webflux.enabled=false",
                             "management.endpoints.web.exposure.include=gossip")
                     .applyTo(context);
