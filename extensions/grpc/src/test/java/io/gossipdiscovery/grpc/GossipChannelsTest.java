@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.grpc.internal.SteadyPolicyProvider;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Holding;
@@ -22,6 +23,7 @@ import io.grpc.ConnectivityState;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.InsecureServerCredentials;
+import io.grpc.LoadBalancerRegistry;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.Metadata;
@@ -134,7 +136,10 @@ class GossipChannelsTest {
         AtomicBoolean isUnavailable = new AtomicBoolean();
         register("a");
         register("b", isUnavailable);
-        ManagedChannel ours = build(orders());
+        SteadyPolicyProvider policy = new SteadyPolicyProvider();
+        LoadBalancerRegistry.getDefaultRegistry().register(policy);
+        cleanUp.add(() -> LoadBalancerRegistry.getDefaultRegistry().deregister(policy));
+        ManagedChannel ours = build(orders().defaultLoadBalancingPolicy(policy.getPolicyName()));
         ManagedChannel control = build(orders().defaultLoadBalancingPolicy("round_robin"));
         awaitTurns(ours, "a", "b");
         awaitTurns(control, "a", "b");

@@ -24,7 +24,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * The gRPC load balancing policy that lets a {@link Balancer} choose the server for each call.
@@ -36,13 +37,14 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 final class GossipPolicy extends LoadBalancer {
     private final Helper helper;
-    private final Balancer<Server> unaryCalls = newBalancer();
+    private final LongSupplier nanoClock;
+    private final Balancer<Server> unaryCalls;
 
     /**
      * Balances streaming calls separately from unary calls, because the duration of a stream says
      * nothing about a server's speed.
      */
-    private final Balancer<Server> streams = newBalancer();
+    private final Balancer<Server> streams;
 
     private Map<EquivalentAddressGroup, Server> servers = Map.of();
     private List<Candidate<Server>> candidates = List.of();
@@ -53,16 +55,15 @@ final class GossipPolicy extends LoadBalancer {
 
     private List<Subscription> watches = List.of();
 
-    GossipPolicy(Helper helper) {
+    GossipPolicy(Helper helper, LongSupplier nanoClock, DoubleSupplier random) {
         this.helper = helper;
+        this.nanoClock = nanoClock;
+        unaryCalls = newBalancer(random);
+        streams = newBalancer(random);
     }
 
-    private static Balancer<Server> newBalancer() {
-        return new Balancer<>(
-                server -> server.target,
-                () -> ThreadLocalRandom.current().nextDouble(),
-                Duration.ZERO,
-                true);
+    private static Balancer<Server> newBalancer(DoubleSupplier random) {
+        return new Balancer<>(server -> server.target, random, Duration.ZERO, true);
     }
 
     @Override
@@ -127,7 +128,7 @@ final class GossipPolicy extends LoadBalancer {
                 new SubchannelPicker() {
                     @Override
                     public PickResult pickSubchannel(PickSubchannelArgs args) {
-                        unaryCalls.foundNoInstance(System.nanoTime());
+                        unaryCalls.foundNoInstance(nanoClock.getAsLong());
                         return failing.pickSubchannel(args);
                     }
                 });
@@ -139,8 +140,8 @@ final class GossipPolicy extends LoadBalancer {
                 candidates.stream()
                         .filter(it -> it.instance().state == ConnectivityState.READY)
                         .toList();
-        unaryCalls.update(ready, System.nanoTime());
-        streams.update(ready, System.nanoTime());
+        unaryCalls.update(ready, nanoClock.getAsLong());
+        streams.update(ready, nanoClock.getAsLong());
         // Find the highest-priority server whose connection has not failed. If no server of that
         // priority is ready yet, calls wait instead of going to a lower priority.
         Candidate<Server> best =
@@ -154,7 +155,8 @@ final class GossipPolicy extends LoadBalancer {
                 && ready.stream().anyMatch(it -> it.priority() == best.priority())) {
             helper.updateBalancingState(
                     ConnectivityState.READY,
-                    new GossipSubchannelPicker(unaryCalls, streams, helper.getAuthority()));
+                    new GossipSubchannelPicker(
+                            unaryCalls, streams, helper.getAuthority(), nanoClock));
         } else {
             helper.updateBalancingState(
                     ConnectivityState.CONNECTING, new FixedResultPicker(PickResult.withNoResult()));

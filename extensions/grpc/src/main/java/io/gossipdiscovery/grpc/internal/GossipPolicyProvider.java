@@ -3,6 +3,8 @@ package io.gossipdiscovery.grpc.internal;
 import io.grpc.LoadBalancer;
 import io.grpc.LoadBalancerProvider;
 
+import java.util.concurrent.ThreadLocalRandom;
+
 /** Gives gRPC the load balancing policy {@code gossip}. gRPC finds it with a service loader. */
 public final class GossipPolicyProvider extends LoadBalancerProvider {
     private static final String NAME = "gossip";
@@ -34,6 +36,7 @@ public final class GossipPolicyProvider extends LoadBalancerProvider {
 
     @Override
     public LoadBalancer newLoadBalancer(LoadBalancer.Helper helper) {
-        return new GossipPolicy(helper);
+        return new GossipPolicy(
+                helper, System::nanoTime, () -> ThreadLocalRandom.current().nextDouble());
     }
 }

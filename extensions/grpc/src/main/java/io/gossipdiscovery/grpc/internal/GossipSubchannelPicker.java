@@ -20,6 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * The gRPC picker of the {@code gossip} policy. It lets a {@link Balancer} choose the server for
@@ -31,18 +32,24 @@ final class GossipSubchannelPicker extends SubchannelPicker {
     private final Balancer<Server> unaryCalls;
     private final Balancer<Server> streams;
     private final String service;
+    private final LongSupplier nanoClock;
 
-    GossipSubchannelPicker(Balancer<Server> unaryCalls, Balancer<Server> streams, String service) {
+    GossipSubchannelPicker(
+            Balancer<Server> unaryCalls,
+            Balancer<Server> streams,
+            String service,
+            LongSupplier nanoClock) {
         this.unaryCalls = unaryCalls;
         this.streams = streams;
         this.service = service;
+        this.nanoClock = nanoClock;
     }
 
     @Override
     public PickResult pickSubchannel(PickSubchannelArgs args) {
         boolean isUnary = args.getMethodDescriptor().getType() == MethodType.UNARY;
         Balancer<Server> balancer = isUnary ? unaryCalls : streams;
-        Server server = balancer.pick(List.of(), System.nanoTime()).orElse(null);
+        Server server = balancer.pick(List.of(), nanoClock.getAsLong()).orElse(null);
         if (server == null) {
             return PickResult.withNoResult(); // The call waits for the next picker.
         }
@@ -71,7 +78,7 @@ final class GossipSubchannelPicker extends SubchannelPicker {
 
         UnaryTracer(Server server, @Nullable Deadline deadline) {
             this.deadline = deadline;
-            call = unaryCalls.start(server, System.nanoTime());
+            call = unaryCalls.start(server, nanoClock.getAsLong());
         }
 
         @Override
@@ -81,7 +88,7 @@ final class GossipSubchannelPicker extends SubchannelPicker {
             boolean isLate =
                     status.getCode() == Status.Code.CANCELLED
                             && (hasPassed(deadline) || hasPassed(context.getDeadline()));
-            call.end(isLate ? Outcome.TIMEOUT : outcomeOf(status.getCode()), System.nanoTime());
+            call.end(isLate ? Outcome.TIMEOUT : outcomeOf(status.getCode()), nanoClock.getAsLong());
             unaryCalls.takeEvents(GossipSubchannelPicker.this::log);
         }
     }
@@ -102,7 +109,7 @@ final class GossipSubchannelPicker extends SubchannelPicker {
         public void streamClosed(Status status) {
             Outcome outcome = outcomeOf(status.getCode());
             if (outcome != Outcome.ABANDONED && outcome != Outcome.TIMEOUT) {
-                long now = System.nanoTime();
+                long now = nanoClock.getAsLong();
                 streams.start(server, now).end(outcome, now);
                 streams.takeEvents(GossipSubchannelPicker.this::log);
             }
