@@ -25,7 +25,7 @@ public final class Route {
     private final Map<CatalogEntry, InstanceState> leftOut;
     private final Map<CatalogEntry, InstanceState> remoteLeftOut;
     private final Optional<Failover> failover;
-    private final boolean isFallback;
+    private final boolean isLastResort;
 
     /** Creates a route from the results of its methods. Applications get routes from a catalog. */
     @UnstableApi
@@ -35,14 +35,14 @@ public final class Route {
             Map<CatalogEntry, InstanceState> leftOut,
             Map<CatalogEntry, InstanceState> remoteLeftOut,
             Optional<Failover> failover,
-            boolean isFallback) {
+            boolean isLastResort) {
         this.candidates = List.copyOf(candidates);
         this.entries = List.copyOf(entries);
         this.instances = entries.stream().map(CatalogEntry::instance).toList();
         this.leftOut = Collections.unmodifiableMap(new LinkedHashMap<>(leftOut));
         this.remoteLeftOut = Collections.unmodifiableMap(new LinkedHashMap<>(remoteLeftOut));
         this.failover = failover;
-        this.isFallback = isFallback;
+        this.isLastResort = isLastResort;
     }
 
     /**
@@ -102,8 +102,8 @@ public final class Route {
      * Returns whether the instances are called only because there are no better ones. They are then
      * flapping, suspect, draining, unconfirmed, in a disconnected site, or ejected.
      */
-    public boolean isFallback() {
-        return isFallback;
+    public boolean isLastResort() {
+        return isLastResort;
     }
 
     @Override

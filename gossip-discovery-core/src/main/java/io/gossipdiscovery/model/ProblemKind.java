@@ -14,6 +14,12 @@ public enum ProblemKind {
     CALLS_FAIL,
 
     /**
+     * Gossip has known instances of a service, but has no usable one now, so this application's
+     * calls go to its fallback address.
+     */
+    FALLBACK,
+
+    /**
      * No instance of a service is confirmed to be running, so calls go to the last known instances.
      */
     LAST_RESORT,

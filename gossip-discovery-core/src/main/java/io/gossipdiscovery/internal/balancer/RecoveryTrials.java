@@ -66,7 +66,7 @@ final class RecoveryTrials {
 
     /**
      * Returns a failing instance that should get the next call as a test of its recovery, or null
-     * if no trial is due. A fallback instance is not tested while a preferred instance is healthy,
+     * if no trial is due. A standby instance is not tested while a preferred instance is healthy,
      * because it would get no calls anyway.
      */
     <T> @Nullable Member<T> start(List<PriorityLevel<T>> levels, double[] shares, long nowNanos) {

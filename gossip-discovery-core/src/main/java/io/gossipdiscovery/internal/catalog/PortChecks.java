@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -77,12 +78,17 @@ public final class PortChecks {
      * @param service the name that it calls, such as {@code orders} or {@code orders--west}
      * @param check connects in the way that the calls do, passes the result to {@link
      *     Balancer#checked}, and returns whether the connection was accepted. It blocks
+     * @param hasFallenBack whether its latest call went to a fallback address, although gossip has
+     *     known instances of the service. It must not block
      */
     public record NamedBalancer(
-            String service, Balancer<?> balancer, Predicate<CheckRequest> check) {
+            String service,
+            Balancer<?> balancer,
+            Predicate<CheckRequest> check,
+            BooleanSupplier hasFallenBack) {
         /** Describes a load balancer that ejects nothing, and so asks for no checks. */
         public NamedBalancer(String service, Balancer<?> balancer) {
-            this(service, balancer, any -> true);
+            this(service, balancer, any -> true, () -> false);
         }
     }
 

@@ -329,6 +329,8 @@ public final class Router {
             Map<CatalogEntry, InstanceState> states = it.site().isEmpty() ? here : elsewhere;
             if (balancer.ejections().containsKey(target)) {
                 states.put(it.instance(), EJECTED);
+            } else if (it.priority() == Priority.LAST_RESORT && it.site().isEmpty()) {
+                states.putIfAbsent(it.instance(), it.instance().state());
             } else {
                 states.putIfAbsent(it.instance(), FAILING);
             }
@@ -346,12 +348,12 @@ public final class Router {
             Map<CatalogEntry, InstanceState> here,
             Map<CatalogEntry, InstanceState> elsewhere,
             Optional<Failover> failover) {
-        boolean isFallback = !called.isEmpty();
+        boolean isLastResort = !called.isEmpty();
         for (Candidate<CatalogEntry> it : called) {
             InstanceState state = (it.site().isEmpty() ? here : elsewhere).remove(it.instance());
-            isFallback &= it.priority() == Priority.LAST_RESORT || state == EJECTED;
+            isLastResort &= it.priority() == Priority.LAST_RESORT || state == EJECTED;
         }
         List<CatalogEntry> entries = called.stream().map(Candidate::instance).toList();
-        return new Route(candidates, entries, here, elsewhere, failover, isFallback);
+        return new Route(candidates, entries, here, elsewhere, failover, isLastResort);
     }
 }

@@ -125,7 +125,7 @@ final class CatalogCodec {
                                         route.failover().orElse(null),
                                         new Failover(0, Map.of()),
                                         it -> failover(codec, it))),
-                        codec.flag(route.isFallback())));
+                        codec.flag(route.isLastResort())));
     }
 
     private Candidate<CatalogEntry> candidate(Codec codec, Candidate<CatalogEntry> candidate) {

@@ -149,16 +149,23 @@ public final class ProblemTracker {
     private List<Problem> find(Catalog catalog, Collection<Member> members, long nowNanos) {
         List<Problem> found = new ArrayList<>();
         Set<String> active = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        Set<String> fallenBack = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         for (NamedBalancer it : balancers) {
             if (it.balancer().recentCalls().areFailing(nowNanos)) {
                 found.add(failingCalls(catalog, it.service()));
             }
             if (it.balancer().recentCalls().isInUse(nowNanos)) {
                 active.add(it.service());
+                if (it.hasFallenBack().getAsBoolean()) {
+                    found.add(fallback(it.service()));
+                    fallenBack.add(it.service());
+                }
             }
         }
         for (String service : lastResorts) {
-            found.add(lastResort(service, active.contains(service)));
+            if (!fallenBack.contains(service)) {
+                found.add(lastResort(service, active.contains(service)));
+            }
         }
         for (Site site : catalog.sites()) {
             impaired(site, catalog, active).ifPresent(found::add);
@@ -204,6 +211,15 @@ public final class ProblemTracker {
                                 it ->
                                         it.site().isEmpty()
                                                 || ServiceName.parse(service).site().isEmpty());
+    }
+
+    private static Problem fallback(String service) {
+        return new Problem(
+                ProblemKind.FALLBACK,
+                service,
+                true,
+                "Calls to " + service + " go to the fallback address.",
+                "Gossip has no usable instance of it any more. Check its instances, and the gossip port on both sides.");
     }
 
     private static Problem lastResort(String service, boolean isCalled) {

@@ -68,7 +68,7 @@ class FailoverTest {
         assertThat(route().instances()).allMatch(it -> it.service().equals("orders"));
         assertThat(route().failover().orElseThrow().text())
                 .isEqualTo("none here, all calls go to us");
-        assertThat(route().isFallback()).isFalse();
+        assertThat(route().isLastResort()).isFalse();
         assertThat(router.withoutFailover().route(eu.catalog(), "orders").entries()).isEmpty();
         assertThat(router.route(eu.catalog(), "orders--eu").entries()).isEmpty();
 
@@ -78,7 +78,7 @@ class FailoverTest {
 
         linkBoth(DISCONNECTED, DISCONNECTED);
         assertThat(hosts()).containsExactlyInAnyOrder("us-1", "us-2");
-        assertThat(route().isFallback()).isTrue();
+        assertThat(route().isLastResort()).isTrue();
     }
 
     @Test
@@ -122,7 +122,7 @@ class FailoverTest {
 
         refuse("ap");
         assertThat(explained().instances()).extracting(Instance::host).containsOnly("us-1", "us-2");
-        assertThat(explained().isFallback()).isTrue();
+        assertThat(explained().isLastResort()).isTrue();
     }
 
     @Test
@@ -188,7 +188,7 @@ class FailoverTest {
 
         linkWithWeights(0, 0);
         assertThat(share(calledHosts(), "us")).isEqualTo(1);
-        assertThat(route().isFallback()).isTrue();
+        assertThat(route().isLastResort()).isTrue();
         assertThat(route().remoteLeftOut().values()).containsOnly(InstanceState.SITE_DRAINED);
     }
 

@@ -123,7 +123,7 @@ class HeldCatalogTest {
     void instancesOutliveTheirHolderAsALastResort(MemberStatus end) {
         CatalogSnapshot before = set(holder(A, copy(DB, 1)));
         set(with(holder(A, copy(DB, 1)), end));
-        assertThat(catalog.route("db").isFallback()).isTrue();
+        assertThat(catalog.route("db").isLastResort()).isTrue();
         assertThat(catalog.all("db"))
                 .extracting(CatalogEntry::state)
                 .containsExactly(InstanceState.UNCONFIRMED);

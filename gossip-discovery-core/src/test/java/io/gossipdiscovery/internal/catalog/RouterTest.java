@@ -51,7 +51,7 @@ class RouterTest {
 
         for (int best = 0; best <= 3; best++) {
             assertThat(called()).containsExactly(best);
-            assertThat(route().isFallback()).isEqualTo(best > 0);
+            assertThat(route().isLastResort()).isEqualTo(best > 0);
             set(best, "left");
         }
         assertThat(called()).isEmpty();

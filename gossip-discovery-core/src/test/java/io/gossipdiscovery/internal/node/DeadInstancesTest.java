@@ -58,7 +58,7 @@ class DeadInstancesTest {
                     caller::catalog);
             assertThat(caller.catalog().services()).containsExactly("running");
             assertThat(caller.route("running").instances()).hasSize(1);
-            assertThat(caller.route("running").isFallback()).isTrue();
+            assertThat(caller.route("running").isLastResort()).isTrue();
 
             isStopped = true;
 

@@ -3,6 +3,7 @@ package io.gossipdiscovery.internal.report;
 import static io.gossipdiscovery.model.ProblemKind.BRIDGE_FULL;
 import static io.gossipdiscovery.model.ProblemKind.BRIDGE_OPEN;
 import static io.gossipdiscovery.model.ProblemKind.CALLS_FAIL;
+import static io.gossipdiscovery.model.ProblemKind.FALLBACK;
 import static io.gossipdiscovery.model.ProblemKind.LAST_RESORT;
 import static io.gossipdiscovery.model.ProblemKind.SITE_IMPAIRED;
 
@@ -102,6 +103,19 @@ class ProblemTrackerTest {
         call(120, 10, () -> outcome);
 
         assertThat(changes).isZero();
+    }
+
+    @Test
+    void aFallbackIsReportedInPlaceOfTheLastResortWhileItGetsCalls() {
+        run(1);
+        lose(1);
+        balancers.add(new NamedBalancer("orders", balancer, any -> true, () -> true));
+
+        call(12, 1, () -> Outcome.SUCCESS);
+        assertThat(problems).extracting(Problem::kind).containsExactly(FALLBACK);
+
+        pass(45);
+        assertThat(problems).extracting(Problem::kind).containsExactly(LAST_RESORT);
     }
 
     @Test

@@ -57,12 +57,9 @@ public final class GossipLoadBalancerClientConfiguration {
     ServiceBalancer gossipServiceBalancer(
             Environment environment,
             ApplicationRouting routing,
-            GossipDiscoveryProperties properties) {
-        ServiceBalancer balancer =
-                new ServiceBalancer(
-                        serviceOf(environment), routing.router(), properties.loadBalancer());
-        routing.add(balancer);
-        return balancer;
+            GossipDiscoveryProperties properties,
+            NodeLifecycle node) {
+        return routing.newBalancer(serviceOf(environment), properties.loadBalancer(), node);
     }
 
     @Bean("gossip.instanceLookup")
@@ -111,8 +108,8 @@ public final class GossipLoadBalancerClientConfiguration {
 
     @Bean("gossip.callRecorder")
     @ConditionalOnBean(MissingServiceTracker.class)
-    CallRecorder callRecorder(Environment environment, MissingServiceTracker called) {
-        return new CallRecorder(serviceOf(environment), called);
+    CallRecorder callRecorder(ServiceBalancer balancer, MissingServiceTracker called) {
+        return new CallRecorder(balancer, called);
     }
 
     /**

@@ -66,6 +66,6 @@ final class ReportedRoutes {
                 route.leftOut(),
                 route.remoteLeftOut(),
                 route.failover(),
-                route.isFallback());
+                route.isLastResort());
     }
 }

@@ -46,7 +46,7 @@ public record ClusterView(Address node, List<Member> members, Catalog catalog) {
     /** Returns the instances of a route except for last resorts that may have stopped. */
     public static List<CatalogEntry> replying(Route route) {
         return route.entries().stream()
-                .filter(it -> !route.isFallback() || !it.state().mayHaveStopped())
+                .filter(it -> !route.isLastResort() || !it.state().mayHaveStopped())
                 .toList();
     }
 
@@ -81,7 +81,7 @@ public record ClusterView(Address node, List<Member> members, Catalog catalog) {
      */
     public static Optional<String> failoverText(Catalog catalog, String service) {
         Route route = catalog.route(service);
-        String how = route.isFallback() ? " as a last resort" : "";
+        String how = route.isLastResort() ? " as a last resort" : "";
         return route.failover().map(it -> service + ": " + it.text() + how);
     }
 

@@ -75,7 +75,7 @@ class TwoLinkNodesTest {
         await().until(() -> !sizes.isEmpty());
 
         assertThat(sizes).containsExactly(2);
-        assertThat(caller.route(ORDERS).isFallback()).isFalse();
+        assertThat(caller.route(ORDERS).isLastResort()).isFalse();
         two.exporter.held().withdraw(instance("orders", 2).key());
         awaitIds(caller, ORDERS, "orders-1");
     }

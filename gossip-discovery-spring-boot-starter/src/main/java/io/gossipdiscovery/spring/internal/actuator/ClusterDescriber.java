@@ -294,7 +294,7 @@ final class ClusterDescriber {
 
     /**
      * Describes the services that have no running instance, and those whose instances the load
-     * balancer finds in another registry, such as Eureka, instead of through gossip.
+     * balancer finds in another registry, such as Eureka, or replaces by the fallback.
      */
     List<ServiceDescriptor> absent(Map<String, List<InstanceDescriptor>> services) {
         return services.keySet().stream()
@@ -302,6 +302,7 @@ final class ClusterDescriber {
                 .filter(
                         it ->
                                 it.state() == ServiceState.OTHER_REGISTRY
+                                        || it.state() == ServiceState.FALLBACK
                                         || it.instances().stream()
                                                 .noneMatch(ClusterDescriber::runs))
                 .toList();
@@ -379,6 +380,9 @@ final class ClusterDescriber {
                 && tried.found() == Found.IN_OTHER_REGISTRY
                 && (lastEnd == null || tried.last().isAfter(lastEnd))) {
             return ServiceState.OTHER_REGISTRY;
+        }
+        if (tried != null && tried.found() == Found.AT_FALLBACK) {
+            return ServiceState.FALLBACK;
         }
         if (instances.stream().anyMatch(InstanceDescriptor::callable)) {
             return ServiceState.NO_REPLY;

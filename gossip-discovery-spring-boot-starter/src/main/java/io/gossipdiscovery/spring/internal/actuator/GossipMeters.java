@@ -93,7 +93,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
                                     + " chance, by reason: failing or slow")
                     .register(registry);
         }
-        return Gauge.builder("gossip.callable.instances", client, it -> countCallable(service, it))
+        return Gauge.builder("gossip.callable.instances", client, it -> countCallable(balancer, it))
                 .tags(CLUSTER, node.cluster(), SERVICE, service)
                 .description(
                         "Instances that this application can call without failover, for each service it has called")
@@ -243,10 +243,12 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
      * Counts the callable instances of a service. Instances of other sites count only if the name
      * has a site suffix, so that a failover does not hide a local outage.
      */
-    private static long countCallable(String service, DiscoveryClient client) {
+    private static long countCallable(ServiceBalancer balancer, DiscoveryClient client) {
+        String service = balancer.service();
         boolean namesSite = ServiceName.parse(service).site().isPresent();
         return client.getInstances(service).stream()
                 .filter(it -> namesSite || !ServiceInstances.isRemote(it))
+                .filter(it -> !balancer.isFallback(it) || balancer.usesFallback())
                 .count();
     }
 

@@ -62,6 +62,9 @@ public record ServiceDescriptor(
          * registry.
          */
         OTHER_REGISTRY,
+
+        /** Gossip has no usable instance, and the fallback address has answered the latest call. */
+        FALLBACK,
         /**
          * This application has tried to call the service, but has seen no instance of it in the
          * last hour.

@@ -183,7 +183,10 @@ public record SitesDescriptor(
                     .map(
                             it ->
                                     new FailoverDescriptor(
-                                            it.text(), it.here(), it.shares(), route.isFallback()));
+                                            it.text(),
+                                            it.here(),
+                                            it.shares(),
+                                            route.isLastResort()));
         }
     }
 }

@@ -3,7 +3,12 @@ package io.gossipdiscovery.spring.internal.discovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.internal.report.EndedInstance;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
+import io.gossipdiscovery.spring.internal.settings.FallbackTemplate;
+import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.LoadBalancer;
 
 import java.util.Map;
 import java.util.Optional;
@@ -48,9 +53,29 @@ public final class ApplicationRouting {
         return router;
     }
 
-    /** Makes the state of a load balancer visible to the actuator. */
-    public void add(ServiceBalancer balancer) {
-        balancers.put(balancer.service(), balancer);
+    /** Creates the load balancing state of a service, and makes it visible to the actuator. */
+    public ServiceBalancer newBalancer(String service, LoadBalancer settings, NodeLifecycle node) {
+        Fallback fallback =
+                FallbackTemplate.expand(settings.fallback(), service)
+                        .filter(client.filter())
+                        .map(
+                                it ->
+                                        new Fallback(
+                                                it,
+                                                client.filter(),
+                                                () -> lastEnded(node, service)))
+                        .orElse(null);
+        ServiceBalancer balancer = new ServiceBalancer(service, router, settings, fallback);
+        balancers.put(service, balancer);
+        return balancer;
+    }
+
+    private static Optional<Instance> lastEnded(NodeLifecycle node, String service) {
+        return node.runningNode().stream()
+                .flatMap(it -> it.diagnostics().endedInstances().stream())
+                .map(EndedInstance::instance)
+                .filter(it -> it.qualifiedService().equalsIgnoreCase(service))
+                .reduce((earlier, later) -> later);
     }
 
     /**

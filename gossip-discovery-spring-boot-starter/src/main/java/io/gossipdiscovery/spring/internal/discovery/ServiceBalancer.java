@@ -28,13 +28,15 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 public final class ServiceBalancer {
     /** The metadata keys that Spring Cloud LoadBalancer's own filters read. */
-    private static final String API_VERSION = "API_VERSION";
+    static final String API_VERSION = "API_VERSION";
 
     private static final String ZONE = "zone";
 
     private final String service;
     private final Router router;
     private final Balancer<ServiceInstance> balancer;
+    private final @Nullable Fallback fallback;
+    private volatile boolean usesFallback;
 
     /**
      * The object from which the load balancer's instances were last built: a {@link Route}, an
@@ -44,6 +46,9 @@ public final class ServiceBalancer {
 
     private @Nullable String zone;
     private List<Candidate<ServiceInstance>> candidates = List.of();
+
+    /** False while the candidates come from another registry or from fixed addresses. */
+    private boolean mayFallBack;
 
     /**
      * The instances that another discovery client has returned for the service. The {@code route}
@@ -57,7 +62,9 @@ public final class ServiceBalancer {
      *
      * @param router applies the application's instance filters
      */
-    public ServiceBalancer(String service, Router router, LoadBalancer settings) {
+    ServiceBalancer(
+            String service, Router router, LoadBalancer settings, @Nullable Fallback fallback) {
+        this.fallback = fallback;
         this.service = service;
         this.router = router;
         this.balancer =
@@ -99,7 +106,7 @@ public final class ServiceBalancer {
     /** Makes the load balancer prefer the instances of a zone. */
     public synchronized void preferZone(@Nullable String zone) {
         this.zone = zone;
-        update(candidates);
+        update(candidates, mayFallBack);
     }
 
     /**
@@ -111,7 +118,8 @@ public final class ServiceBalancer {
         if (source != route) {
             synchronized (this) {
                 if (source != route) {
-                    update(candidatesOf(route));
+                    showToFallback(catalog);
+                    update(candidatesOf(route), true);
                     source = route;
                 }
             }
@@ -137,7 +145,8 @@ public final class ServiceBalancer {
                     .filter(it -> !it.site().isEmpty() || isListedImport(it.instance(), listed))
                     .forEach(all::add);
         }
-        update(all);
+        showToFallback(catalog);
+        update(all, listed.isEmpty());
         source = new OtherList(List.copyOf(listed), latest.route);
     }
 
@@ -150,7 +159,7 @@ public final class ServiceBalancer {
      */
     public synchronized void useMerged(List<Candidate<ServiceInstance>> merged) {
         if (!merged.equals(source)) {
-            update(merged);
+            update(merged, false);
             source = merged;
         }
     }
@@ -159,14 +168,67 @@ public final class ServiceBalancer {
         return route.candidates(it -> GossipServiceInstance.of(service, it));
     }
 
-    private void update(List<Candidate<ServiceInstance>> latest) {
-        candidates = latest;
-        balancer.update(
-                latest.stream()
-                        .filter(it -> it.instance().getPort() != 0)
-                        .map(this::withMetadata)
-                        .toList(),
-                System.nanoTime());
+    private void showToFallback(Catalog catalog) {
+        if (fallback != null) {
+            fallback.see(catalog.all(service));
+        }
+    }
+
+    private void update(List<Candidate<ServiceInstance>> latest, boolean mayFallBack) {
+        this.candidates = latest;
+        this.mayFallBack = mayFallBack;
+        List<Candidate<ServiceInstance>> all = new ArrayList<>();
+        latest.stream()
+                .filter(it -> it.instance().getPort() != 0)
+                .forEach(it -> all.add(withMetadata(it)));
+        long now = System.nanoTime();
+        if (fallback == null || !mayFallBack || !fallback.isAllowed()) {
+            balancer.update(all, now);
+            return;
+        }
+        boolean hasOnlyLastResorts =
+                !all.isEmpty()
+                        && all.stream().allMatch(it -> it.priority() == Priority.LAST_RESORT);
+        fallback.connects &= hasOnlyLastResorts;
+        all.add(fallback.candidate());
+        balancer.update(all, now);
+        if (hasOnlyLastResorts && !fallback.connects) {
+            balancer.requestCheck(fallback.instance, now);
+        }
+    }
+
+    /** Records whether a check could connect, which decides the priority of the fallback. */
+    public synchronized void checked(Target target, boolean connects) {
+        if (fallback != null
+                && fallback.connects != connects
+                && target.equals(targetOf(fallback.instance))) {
+            fallback.connects = connects;
+            update(candidates, mayFallBack);
+        }
+    }
+
+    public boolean isFallback(@Nullable ServiceInstance instance) {
+        return fallback != null && fallback.instance.equals(instance);
+    }
+
+    /** Records the instance to which a call has connected, or null if it has reached none. */
+    public void reached(@Nullable ServiceInstance instance) {
+        if (usesFallback != isFallback(instance)) {
+            usesFallback = isFallback(instance);
+        }
+    }
+
+    /** Returns whether the latest call has reached the fallback. */
+    public boolean usesFallback() {
+        return usesFallback;
+    }
+
+    /**
+     * Returns whether calls go to the fallback although gossip has known instances of the service.
+     * Takes no lock, because the node's event loop asks.
+     */
+    public boolean hasFallenBack() {
+        return usesFallback && fallback != null && fallback.hasKnownInstances();
     }
 
     private Candidate<ServiceInstance> withMetadata(Candidate<ServiceInstance> candidate) {

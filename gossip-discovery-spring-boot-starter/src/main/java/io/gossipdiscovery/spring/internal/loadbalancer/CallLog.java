@@ -60,7 +60,10 @@ public final class CallLog {
         this.balancer = instances.balancer();
         this.named =
                 new PortChecks.NamedBalancer(
-                        service, this.balancer, it -> check(it, instances, connection));
+                        service,
+                        this.balancer,
+                        it -> check(it, instances, connection),
+                        instances::hasFallenBack);
     }
 
     private boolean check(
@@ -82,6 +85,7 @@ public final class CallLog {
             // Without a result, the check would stay urgent and be repeated without a pause.
             balancer.checked(request, failure, startNanos, System.nanoTime());
         }
+        instances.checked(request.target(), failure.isEmpty());
         update();
         return failure.isEmpty();
     }

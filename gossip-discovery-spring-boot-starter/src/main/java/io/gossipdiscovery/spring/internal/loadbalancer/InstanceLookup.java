@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 /**
  * Wraps the discovery clients that Spring Cloud LoadBalancer uses for one service. Each lookup
  * updates the {@link ServiceBalancer} with the current instances. An {@link Offer} determines
- * whether the lookup returns only the highest-priority instances or fallback instances as well.
+ * whether the lookup returns only the highest-priority instances or lower priorities as well.
  * Thread-safe.
  */
 public final class InstanceLookup {
@@ -51,15 +51,15 @@ public final class InstanceLookup {
     private final ThreadLocal<Query> current = new ThreadLocal<>();
 
     /**
-     * The running lookups that also ask for fallback instances. This set is used if a {@code
+     * The running lookups that also ask for lower priorities. This set is used if a {@code
      * ServiceInstanceListSupplier} switches threads, so that the thread-local {@link #current} is
      * not available. The supplier then gets enough instances to satisfy any of these lookups.
      */
     private final Set<Query> widerQueries = ConcurrentHashMap.newKeySet();
 
     /**
-     * The parameters of one instance lookup. They say whether to return fallback instances as well
-     * as the preferred ones, and whether to exclude instances in other sites.
+     * The parameters of one instance lookup. They say whether to return lower priorities as well as
+     * the preferred ones, and whether to exclude instances in other sites.
      */
     static final class Query {
         final Offer offer;

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.internal.monitoring;
 
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Found;
 
 import org.jspecify.annotations.Nullable;
@@ -17,11 +18,11 @@ import java.time.Instant;
  * call to one service.
  */
 public final class CallRecorder implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
-    private final String service;
+    private final ServiceBalancer balancer;
     private final MissingServiceTracker called;
 
-    public CallRecorder(String service, MissingServiceTracker called) {
-        this.service = service;
+    public CallRecorder(ServiceBalancer balancer, MissingServiceTracker called) {
+        this.balancer = balancer;
         this.called = called;
     }
 
@@ -32,18 +33,25 @@ public final class CallRecorder implements LoadBalancerLifecycle<Object, Object,
     public void onStartRequest(
             Request<Object> request, @Nullable Response<ServiceInstance> chosen) {
         ServiceInstance instance = chosen == null ? null : chosen.getServer();
-        if (instance != null) {
+        if (instance != null && !balancer.isFallback(instance)) {
             boolean isOurs = instance instanceof GossipServiceInstance;
-            called.add(service, isOurs ? Found.BY_GOSSIP : Found.IN_OTHER_REGISTRY, Instant.now());
+            called.add(
+                    balancer.service(),
+                    isOurs ? Found.BY_GOSSIP : Found.IN_OTHER_REGISTRY,
+                    Instant.now());
         }
     }
 
     @Override
     public void onComplete(CompletionContext<Object, ServiceInstance, Object> outcome) {
         Response<ServiceInstance> chosen = outcome.getLoadBalancerResponse();
-        if (outcome.status() == CompletionContext.Status.DISCARD
+        if (chosen != null && balancer.isFallback(chosen.getServer())) {
+            // Every name has a fallback, even a misspelled one, so only a response counts.
+            Found found = outcome.getThrowable() == null ? Found.AT_FALLBACK : Found.NOWHERE;
+            called.add(balancer.service(), found, Instant.now());
+        } else if (outcome.status() == CompletionContext.Status.DISCARD
                 && (chosen == null || chosen.getServer() == null)) {
-            called.add(service, Found.NOWHERE, Instant.now());
+            called.add(balancer.service(), Found.NOWHERE, Instant.now());
         }
     }
 }

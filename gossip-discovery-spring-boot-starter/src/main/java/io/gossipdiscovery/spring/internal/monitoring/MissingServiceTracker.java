@@ -33,6 +33,7 @@ public final class MissingServiceTracker {
     public enum Found {
         BY_GOSSIP,
         IN_OTHER_REGISTRY,
+        AT_FALLBACK,
         NOWHERE
     }
 

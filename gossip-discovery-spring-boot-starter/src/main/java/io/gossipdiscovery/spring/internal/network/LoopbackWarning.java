@@ -25,7 +25,7 @@ public final class LoopbackWarning {
             log.warn(
                     "This node listens on 127.0.0.1 only, so other pods cannot find it. Set"
                             + " gossip.discovery.bind.address=0.0.0.0, gossip.discovery.seeds and"
-                            + " gossip.discovery.security.key (see docs/deploy/kubernetes.yaml).");
+                            + " gossip.discovery.security.key (see docs/deploy/cluster.yaml).");
         }
     }
 }

@@ -23,6 +23,7 @@ import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
+import io.gossipdiscovery.spring.internal.settings.FallbackTemplate;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.Preset;
 import io.gossipdiscovery.spring.internal.settings.RegistrationProperties;
@@ -69,6 +70,7 @@ public final class ConfigMapping {
         requireNotNegative(
                 PREFIX + ".load-balancer.ejection-time", properties.loadBalancer().ejectionTime());
 
+        FallbackTemplate.expand(properties.loadBalancer().fallback(), "any");
         requireUsable(properties.registration());
         NodeConfig preset = preset(properties.preset(), BindMapping.bound(properties).isLoopback());
         List<String> seeds = seeds(properties);

@@ -223,11 +223,15 @@ public record GossipDiscoveryProperties(
      * @param choice How an instance is chosen within a priority. 'adaptive' is round robin in which
      *     calls move from a failing or overloaded instance to a better one. 'round-robin' never
      *     does that. A balancer that the application defines is used in both cases.
+     * @param fallback URL to which calls go when gossip has no usable instance of a service, such
+     *     as 'http://{service}' for a Kubernetes Service of the same name. It may have a port, but
+     *     no path. By default, such calls fail.
      */
     public record LoadBalancer(
             @DefaultValue("5m") Duration ejectionTime,
             @DefaultValue("true") boolean retry,
-            @DefaultValue("adaptive") Choice choice) {}
+            @DefaultValue("adaptive") Choice choice,
+            @Nullable String fallback) {}
 
     /** How the load balancer chooses among the instances that may get a call. */
     public enum Choice {

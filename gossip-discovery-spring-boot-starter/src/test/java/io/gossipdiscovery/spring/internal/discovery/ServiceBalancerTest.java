@@ -23,7 +23,8 @@ class ServiceBalancerTest {
             new ServiceBalancer(
                     "orders",
                     Router.create(),
-                    new Binder().bindOrCreate("defaults", LoadBalancer.class));
+                    new Binder().bindOrCreate("defaults", LoadBalancer.class),
+                    null);
 
     @Test
     void whileAServiceSwitchesToTlsItsOldInstancesCountAsPlaintext() {

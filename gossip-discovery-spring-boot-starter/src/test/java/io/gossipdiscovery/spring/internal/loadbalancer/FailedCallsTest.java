@@ -189,7 +189,7 @@ class FailedCallsTest {
                         retrying.getBean(GossipNode.class),
                         providers.get(1).node)) {
             assertThat(node.discovery().route(service).entries()).hasSize(2);
-            assertThat(node.discovery().route(service).isFallback()).isFalse();
+            assertThat(node.discovery().route(service).isLastResort()).isFalse();
         }
         assertThat(listed(once)).hasSize(2);
         assertThat(listed(retrying)).hasSize(2);

@@ -162,7 +162,7 @@ class RegistryTest {
         a.pass(3000);
 
         assertThat(a.held()).hasSize(silent);
-        assertThat(a.node.route("orders").isFallback()).isFalse();
+        assertThat(a.node.route("orders").isLastResort()).isFalse();
         assertThat(a.registry.isPreserving()).isTrue();
     }
 
@@ -235,7 +235,7 @@ class RegistryTest {
         a.pass(3600);
         a.awaitHolding(Holding.OVERDUE);
 
-        assertThat(a.node.route("orders").isFallback()).isFalse();
+        assertThat(a.node.route("orders").isLastResort()).isFalse();
         assertThat(Nodes.ids(b.node, "orders")).containsExactly("one");
         assertThat(b.held()).containsExactly("one");
     }

@@ -113,7 +113,7 @@ final class ServiceExplanation {
             boolean isDown = ClusterView.isDown(view.catalog(), service);
             String text = isDown ? ClusterView.downText(view.catalog(), service) : service;
             return List.of(
-                    view.catalog().route(service).isFallback()
+                    view.catalog().route(service).isLastResort()
                             ? "No instance of "
                                     + service
                                     + " is confirmed to be running. Calls go to the last known ones."

@@ -188,6 +188,6 @@ final class ServicesCommand extends ClusterCommand {
         if (entry.state().mayHaveStopped()) {
             return "yes, but " + entry.state().text();
         }
-        return route.isFallback() ? "yes: there is no better one" : "yes";
+        return route.isLastResort() ? "yes: there is no better one" : "yes";
     }
 }

@@ -160,7 +160,7 @@ final class WaitCommand extends ClusterCommand {
      */
     private long count(NodeRoutes view) {
         Route route = view.catalog().route(service);
-        return route.isFallback() || route.failover().isPresent()
+        return route.isLastResort() || route.failover().isPresent()
                 ? 0
                 : route.entries().stream()
                         .filter(it -> version.isEmpty() || version.equals(it.instance().version()))

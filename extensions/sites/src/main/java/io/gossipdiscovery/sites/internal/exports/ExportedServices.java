@@ -91,7 +91,7 @@ final class ExportedServices {
         }
         int callable =
                 cached.routes.stream()
-                        .mapToInt(it -> it.isFallback() ? 0 : it.entries().size())
+                        .mapToInt(it -> it.isLastResort() ? 0 : it.entries().size())
                         .sum();
         return new Export(cached.groups, notExported, cached.tooLarge, allowed, callable);
     }
@@ -144,7 +144,7 @@ final class ExportedServices {
     }
 
     private Service encode(Route route) {
-        InstanceStatus status = route.isFallback() ? InstanceStatus.DRAINING : InstanceStatus.UP;
+        InstanceStatus status = route.isLastResort() ? InstanceStatus.DRAINING : InstanceStatus.UP;
         List<InstanceGroups.Entry> entries =
                 instances(route.entries())
                         .sorted(Comparator.comparing(Instance::id))

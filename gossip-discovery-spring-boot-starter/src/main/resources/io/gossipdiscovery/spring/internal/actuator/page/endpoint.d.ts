@@ -265,6 +265,7 @@ export interface Problem {
 
 export type ProblemKind =
     | 'CALLS_FAIL'
+    | 'FALLBACK'
     | 'LAST_RESORT'
     | 'SITE_IMPAIRED'
     | 'TCP_BLOCKED'
@@ -328,6 +329,7 @@ export type ServiceState =
     | 'NOT_CALLABLE'
     | 'NO_INSTANCE'
     | 'OTHER_REGISTRY'
+    | 'FALLBACK'
     | 'UNKNOWN';
 
 export interface SettingsComparison {

@@ -17,8 +17,20 @@ export function absentState({ state, since, failover }) {
     if (state === 'OTHER_REGISTRY') {
         return { shape: 'elsewhere', text: 'In another registry' };
     }
+    if (state === 'FALLBACK') {
+        return { shape: 'elsewhere', text: 'Through the fallback' };
+    }
     const time = since ? ` since ${clock(since)}` : '';
     return { shape: 'absent', text: state === 'UNKNOWN' ? 'No such service' : `No instance${time}` };
+}
+
+/**
+ * Returns whether calls to a service have nowhere else to go.
+ *
+ * @param {AbsentService} service
+ */
+export function hasNoSubstitute({ state, failover }) {
+    return state !== 'OTHER_REGISTRY' && state !== 'FALLBACK' && !failover;
 }
 
 /**

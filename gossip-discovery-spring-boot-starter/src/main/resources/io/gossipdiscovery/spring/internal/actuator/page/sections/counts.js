@@ -1,5 +1,6 @@
 /** The row of instance counts below the headline. */
 
+import { hasNoSubstitute } from '../facts/absent.js';
 import { shapeOf, stateFact, STATES } from '../facts/states.js';
 import { countOf } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
@@ -17,7 +18,7 @@ export function drawCounts({ cluster, report, instances, absent, query, layout }
     const isFirstDay = cluster.isOnOneMachine && layout === 'few';
     const note = isFirstDay ? 'on this machine' : agreementText(cluster, report);
     const older = instances.filter(it => shapeOf(it) === 'up-older').length;
-    const empty = absent.filter(it => it.state !== 'OTHER_REGISTRY' && !it.failover).length;
+    const empty = absent.filter(hasNoSubstitute).length;
     const leaving = query ? 0 : cluster.failovers.size;
     return html`
         <p class="counts">

@@ -1,6 +1,6 @@
 /* The section "Not called now, and why". */
 
-import { absentReason } from '../facts/absent.js';
+import { absentReason, hasNoSubstitute } from '../facts/absent.js';
 import { byService } from '../facts/cluster.js';
 import { reasonText, RECENT_DEATH, stateFact, STATES } from '../facts/states.js';
 import { countOf } from '../facts/text.js';
@@ -53,7 +53,7 @@ export function drawCauses(id, title, lines) {
  */
 function listAbsent({ absent, cluster }) {
     const all = absent
-        .filter(it => it.state !== 'OTHER_REGISTRY' && !it.failover)
+        .filter(hasNoSubstitute)
         .filter(it => !it.instances.some(dead => it.ended[0]?.node === dead.node))
         .sort((a, b) => Number(a.state === 'UNKNOWN') - Number(b.state === 'UNKNOWN'));
     const lines = all

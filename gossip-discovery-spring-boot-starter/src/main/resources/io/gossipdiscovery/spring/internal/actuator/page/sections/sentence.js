@@ -305,6 +305,9 @@ function whereCallsGo({ instances, absent }, failed) {
         return 'Calls go to the other instances of these services.';
     }
     const count = callable(instances.filter(it => it.service === service)).length;
+    if (absent.some(it => it.name === service && it.state === 'FALLBACK')) {
+        return 'Calls go to the fallback address.';
+    }
     if (!count) {
         return absent.some(it => it.name === service && it.state === 'OTHER_REGISTRY')
             ? 'Calls go to the instances of another registry.'
@@ -384,7 +387,8 @@ function searchResult(view) {
         return outage;
     }
     if (!instances.length) {
-        const elsewhere = absent.length ? { fact: `${absent[0].name} is in another registry.` } : foundSitesSentence(view);
+        const where = absent[0]?.state === 'FALLBACK' ? 'called through the fallback' : 'in another registry';
+        const elsewhere = absent.length ? { fact: `${absent[0].name} is ${where}.` } : foundSitesSentence(view);
         return elsewhere ?? nothingFound(cluster, query);
     }
     const [first] = instances;

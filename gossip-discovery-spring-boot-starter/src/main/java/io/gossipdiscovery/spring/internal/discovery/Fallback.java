@@ -1,0 +1,73 @@
+package io.gossipdiscovery.spring.internal.discovery;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.routing.Candidate;
+import io.gossipdiscovery.routing.Priority;
+import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+
+import org.springframework.cloud.client.ServiceInstance;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Decides whether, and with which priority, calls may go to the platform's own name for a service,
+ * such as that of a Kubernetes {@code Service}. Guarded by its {@link ServiceBalancer}.
+ *
+ * <p>The fallback normally comes after all instances. If gossip has only last resorts, which may
+ * stop without notice, it moves ahead of them as soon as a check has connected to it.
+ */
+final class Fallback {
+    final ServiceInstance instance;
+
+    private final Predicate<Instance> filter;
+    private final Supplier<Optional<Instance>> lastEnded;
+    private volatile List<Instance> lastKnown = List.of();
+
+    /** Whether the latest check has connected, since gossip last had a better instance. */
+    boolean connects;
+
+    /**
+     * Creates the fallback of one service.
+     *
+     * @param lastEnded returns the service's instance that stopped last, if the node remembers one
+     */
+    Fallback(Instance address, Predicate<Instance> filter, Supplier<Optional<Instance>> lastEnded) {
+        this.instance = new GossipServiceInstance(address);
+        this.filter = filter;
+        this.lastEnded = lastEnded;
+    }
+
+    /** Remembers the instances in the catalog, so that their restrictions outlive them. */
+    void see(List<CatalogEntry> listed) {
+        lastKnown =
+                listed.isEmpty()
+                        ? lastEnded.get().map(List::of).orElse(lastKnown)
+                        : listed.stream().map(CatalogEntry::instance).toList();
+    }
+
+    boolean hasKnownInstances() {
+        return !lastKnown.isEmpty();
+    }
+
+    /** The platform may choose any instance, so each of them must be acceptable for each call. */
+    boolean isAllowed() {
+        return lastKnown.stream().allMatch(this::mayLeadTo);
+    }
+
+    private boolean mayLeadTo(Instance known) {
+        return known.status() != InstanceStatus.OUT_OF_SERVICE
+                && filter.test(known)
+                && !known.metadata().containsKey(ServiceBalancer.API_VERSION)
+                && (instance.isSecure() || !new GossipServiceInstance(known).isSecure());
+    }
+
+    Candidate<ServiceInstance> candidate() {
+        Priority priority = connects ? Priority.STANDBY : Priority.LAST_RESORT;
+        return Candidate.of(instance, priority).withPriority(priority, Integer.MAX_VALUE);
+    }
+}

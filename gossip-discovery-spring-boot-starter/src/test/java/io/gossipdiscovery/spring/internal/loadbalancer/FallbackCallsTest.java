@@ -1,0 +1,237 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.jayway.jsonpath.JsonPath;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.discovery.InstanceFilter;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.web.client.HttpClientErrorException.NotFound;
+import org.springframework.web.client.RestClient;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+
+/** When calls go to the address in {@code load-balancer.fallback}. No call is retried. */
+@Tag("slow")
+class FallbackCallsTest {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Applications APPLICATIONS = new Applications();
+    private static final AtomicInteger SERVICES = new AtomicInteger();
+
+    // The nodes of these servers are in no cluster with the callers.
+    private static Provider platform;
+    private static Provider pod;
+
+    private static ConfigurableApplicationContext caller;
+    private static ConfigurableApplicationContext withClosedFallback;
+
+    private final String service = "orders-" + SERVICES.incrementAndGet();
+    private final Instance instance = Instance.of(service, "pod", "127.0.0.1", pod.instance.port());
+
+    /** The instances that a plain fallback must not lead to. */
+    enum Restriction {
+        ON_HOLD(it -> it.withStatus(InstanceStatus.OUT_OF_SERVICE)),
+        FILTERED(it -> it.withMetadata(Map.of("canary", "true"))),
+        SECURE(it -> it.withSecure(true)),
+        HTTPS_SCHEME(it -> it.withMetadata(Map.of("scheme", "https"))),
+        API_VERSION(it -> it.withMetadata(Map.of("API_VERSION", "2.0")));
+
+        final UnaryOperator<Instance> change;
+
+        Restriction(UnaryOperator<Instance> change) {
+            this.change = change;
+        }
+    }
+
+    @BeforeAll
+    static void start() {
+        platform = new Provider("any", "platform", "other", "");
+        pod = new Provider("any", "pod", "other", "");
+        caller = start(platform.instance.port());
+        withClosedFallback = start(1);
+    }
+
+    private static ConfigurableApplicationContext start(int fallbackPort) {
+        return APPLICATIONS.start(
+                "caller",
+                new Class<?>[] {Clients.class, Filter.class},
+                "gossip.discovery.load-balancer.fallback=http://127.0.0.1:" + fallbackPort,
+                "gossip.discovery.load-balancer.retry=false",
+                "spring.cloud.loadbalancer.retry.enabled=false",
+                "spring.cloud.discovery.client.simple.instances.fixed[0].uri=http://127.0.0.1:"
+                        + pod.instance.port(),
+                "management.endpoints.web.exposure.include=gossip");
+    }
+
+    @AfterAll
+    static void stop() {
+        APPLICATIONS.close();
+        platform.close();
+        pod.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aServiceAdoptsGossipAfterItsCallerAndGivesItUpAgain(Caller kind) {
+        var client = kind.in(caller);
+        String url = "http://" + service + "/";
+        assertThat(client.apply(url)).isEqualTo("platform");
+        await().atMost(LIMIT)
+                .ignoreException(NotFound.class)
+                .until(() -> shownState(caller).equals("FALLBACK"));
+        assertThat(balancer(caller).hasFallenBack()).isFalse();
+        assertThat(caller.getBean(DiscoveryClient.class).getInstances(service)).isEmpty();
+        assertThat(caller.getBean(DiscoveryClient.class).getServices()).doesNotContain(service);
+
+        node(caller).register(instance.withStatus(InstanceStatus.STARTING));
+        assertThat(client.apply(url)).isEqualTo("platform");
+        node(caller).register(instance);
+        assertThat(client.apply(url)).isEqualTo("pod");
+        await().atMost(LIMIT)
+                .ignoreException(NotFound.class)
+                .until(() -> shownState(caller).equals("CALLABLE"));
+
+        node(caller).register(instance.withStatus(InstanceStatus.DRAINING));
+        await().atMost(LIMIT).until(() -> client.apply(url).equals("platform"));
+        node(caller).deregister(instance);
+        assertThat(client.apply(url)).isEqualTo("platform");
+        await().atMost(LIMIT).until(balancer(caller)::hasFallenBack);
+    }
+
+    @Test
+    void theFallbackReplacesAnInstanceThatRefusesConnections() {
+        node(caller).register(instance.withPort(1));
+
+        assertThatThrownBy(() -> call(caller)).hasMessageContaining("I/O error");
+        assertThat(call(caller)).isEqualTo("platform");
+    }
+
+    @Test
+    void aFallbackThatRefusesConnectionsTakesNoCallFromALastResort() {
+        node(withClosedFallback).register(instance.withStatus(InstanceStatus.DRAINING));
+
+        assertThat(call(withClosedFallback)).isEqualTo("pod");
+        var balancer = balancer(withClosedFallback).balancer();
+        await().atMost(LIMIT)
+                .until(() -> !balancer.snapshot(System.nanoTime()).ejections().isEmpty());
+        assertThat(call(withClosedFallback)).isEqualTo("pod");
+    }
+
+    @Test
+    void aMisspelledNameIsStillShownAsUnknown() {
+        assertThatThrownBy(() -> call(withClosedFallback)).hasMessageContaining("I/O error");
+
+        assertThat(shownState(withClosedFallback)).isEqualTo("UNKNOWN");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRestrictionAppliesEvenIfItsInstanceStoppedBeforeTheFirstCall(Restriction restriction) {
+        node(caller).register(restriction.change.apply(instance));
+        node(caller).awaitVisible(1, LIMIT).join();
+        node(caller).deregister(instance);
+        node(caller).awaitVisible(1, LIMIT).join();
+
+        assertThat(chosen(service)).isEqualTo("none");
+    }
+
+    @Test
+    void inAnyHistoryTheLastKnownInstanceDecidesWhetherThereIsAFallback() {
+        long seed = Long.getLong("seed", 1);
+        Random random = new Random(seed);
+        List<String> steps = new ArrayList<>();
+        boolean isRestricted = false;
+        for (int i = 0; i < 100; i++) {
+            var status =
+                    List.of(
+                                    InstanceStatus.UP,
+                                    InstanceStatus.STARTING,
+                                    InstanceStatus.DOWN,
+                                    InstanceStatus.DRAINING)
+                            .get(random.nextInt(4));
+            Instance next = instance.withStatus(status);
+            if (random.nextInt(3) == 0) {
+                steps.add("gone");
+                node(caller).deregister(instance);
+            } else {
+                Restriction restriction =
+                        Restriction.values()[random.nextInt(Restriction.values().length)];
+                isRestricted = random.nextBoolean();
+                steps.add(status + (isRestricted ? " " + restriction : ""));
+                node(caller).register(isRestricted ? restriction.change.apply(next) : next);
+            }
+            assertThat(chosen(service))
+                    .as("seed %d: %s", seed, steps)
+                    .isNotEqualTo(isRestricted ? "fallback" : "none");
+        }
+    }
+
+    @Test
+    void aFilterCanRejectTheFallback() {
+        assertThat(chosen("rejected")).isEqualTo("none");
+    }
+
+    @Test
+    void fixedAddressesComeFirst() {
+        assertThat(Caller.REST_CLIENT.in(caller).apply("http://fixed/")).isEqualTo("pod");
+    }
+
+    private String call(ConfigurableApplicationContext from) {
+        return Caller.REST_CLIENT.in(from).apply("http://" + service + "/");
+    }
+
+    private static String chosen(String service) {
+        var instance = caller.getBean(LoadBalancerClient.class).choose(service);
+        return instance == null ? "none" : instance.getInstanceId();
+    }
+
+    private String shownState(ConfigurableApplicationContext in) {
+        String url = "http://127.0.0.1:" + Applications.port(in) + "/actuator/gossip/" + service;
+        return JsonPath.read(
+                RestClient.create().get().uri(url).retrieve().body(String.class), "state");
+    }
+
+    private ServiceBalancer balancer(ConfigurableApplicationContext in) {
+        return in.getBean(ApplicationRouting.class).balancer(service).orElseThrow();
+    }
+
+    private static GossipDiscovery node(ConfigurableApplicationContext in) {
+        return in.getBean(GossipNode.class).discovery();
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    static class Filter {
+        @Bean
+        InstanceFilter withoutCanaries() {
+            return it ->
+                    !it.getMetadata().containsKey("canary")
+                            && !it.getServiceId().equals("rejected");
+        }
+    }
+}
