@@ -97,6 +97,7 @@
         <!-- What we build with. -->
         <clean-plugin.version>3.5.0</clean-plugin.version>
         <compiler-plugin.version>3.15.0</compiler-plugin.version>
+        <central-plugin.version>0.12.0</central-plugin.version>
         <deploy-plugin.version>3.1.4</deploy-plugin.version>
         <enforcer-plugin.version>3.6.3</enforcer-plugin.version>
         <exec-plugin.version>3.5.1</exec-plugin.version>

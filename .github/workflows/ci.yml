@@ -3,12 +3,12 @@ name: CI
 on:
   push:
     branches: [main]
-    tags: ['v*']
   pull_request:
-  # These two and a tag also run the checks before a release, see RELEASING.md.
+  # These three also run the checks before a release, see RELEASING.md.
   schedule:
     - cron: '17 3 * * 1'
   workflow_dispatch:
+  workflow_call:
 
 permissions:
   contents: read
@@ -61,10 +61,11 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      # Maven uses the home directory of the container's user, whereas the runner sets ~ to another one.
+      - run: mkdir -p ~/.m2 && ln -s ~/.m2 ~root/.m2
       - uses: actions/cache@v4
         with:
-          # Maven uses the home directory of the container's user, whereas the runner sets ~ to another one.
-          path: /root/.m2/repository
+          path: ~/.m2/repository
           key: maven-${{ matrix.suite }}-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-${{ matrix.suite }}-
       # Consul, Traefik and actionlint come from conda-forge.

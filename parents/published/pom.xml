@@ -367,5 +367,33 @@
                 </plugins>
             </build>
         </profile>
+        <!--
+            With -Prelease, also stages these files at Maven Central, unless -DskipUpload is given.
+            The plugin needs Maven 3.9.2, and a single thread, because it uploads when it reaches the last module.
+        -->
+        <profile>
+            <id>central</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.sonatype.central</groupId>
+                        <artifactId>central-publishing-maven-plugin</artifactId>
+                        <version>${central-plugin.version}</version>
+                        <configuration>
+                            <deploymentName>gossip-discovery ${project.version}</deploymentName>
+                            <skipPublishing>${maven.deploy.skip}</skipPublishing>
+                            <forcedOutputDirectory>${maven.multiModuleProjectDirectory}/target</forcedOutputDirectory>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>publish</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
     </profiles>
 </project>

@@ -51,15 +51,16 @@ final class Release implements AutoCloseable {
 
     final Workspace workspace;
 
-    /** The Maven repository with the contents of the bundle that the owner would upload. */
+    /** The Maven repository with the contents of the bundle that the workflow would upload. */
     final Path repository;
 
     private Release() throws IOException {
         workspace = new Workspace();
         repository = workspace.folder.resolve("bundle");
+        workspace.useCurrentMaven();
         workspace.dev("version", List.of(), "-DnewVersion=" + VERSION).assertSuccess();
         workspace.dev("release", Workspace.OWNER_OPTIONS).assertSuccess();
-        Path bundle = workspace.sources.resolve("target/release.zip");
+        Path bundle = workspace.sources.resolve("target/central-bundle.zip");
         try (FileSystem zip = FileSystems.newFileSystem(bundle)) {
             Workspace.copy(zip.getPath("io"), Files.createDirectory(repository).resolve("io"));
         }

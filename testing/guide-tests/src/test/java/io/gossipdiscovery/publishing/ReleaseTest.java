@@ -156,7 +156,7 @@ class ReleaseTest {
                     .forEach(ending -> expected.add(repository.relativize(file) + ending));
         }
 
-        assertThat(entries(workspace.sources.resolve("target/release.zip")))
+        assertThat(entries(workspace.sources.resolve("target/central-bundle.zip")))
                 // Some Maven versions add checksums that Maven Central allows but does not need.
                 .filteredOn(name -> !name.matches(".*\\.(asc\\.\\w+|sha256|sha512)"))
                 .containsExactlyInAnyOrderElementsOf(expected);

@@ -30,6 +30,8 @@ final class Workspace implements AutoCloseable {
     static final List<String> OWNER_OPTIONS =
             List.of("-Drelease.url=" + URL, "-Drelease.owner=" + OWNER, "-Drelease.email=" + EMAIL);
 
+    private static final String MAVEN = "3.9.11";
+
     /** Only ends a build that hangs. */
     private static final int LIMIT_MINUTES = 30;
 
@@ -69,6 +71,16 @@ final class Workspace implements AutoCloseable {
         gpg("--passphrase=", "--quick-generate-key", EMAIL, "ed25519", "sign").assertSuccess();
     }
 
+    /** Downloads the Maven that {@link #dev} then uses. Central's plugin does not run on 3.8. */
+    void useCurrentMaven() {
+        String artifact = "-Dartifact=org.apache.maven:apache-maven:" + MAVEN + ":tar.gz:bin";
+        maven(
+                        sources,
+                        List.of("--non-recursive", artifact, "-DoutputDirectory=" + folder),
+                        "dependency:unpack")
+                .assertSuccess();
+    }
+
     Result gpg(String... arguments) {
         return run(folder, List.of("gpg", "--batch"), List.of(arguments));
     }
@@ -90,7 +102,17 @@ final class Workspace implements AutoCloseable {
 
     /** Runs a verb of the script {@code dev} in the copy. */
     Result dev(String verb, List<String> options, String... arguments) {
-        return run(sources, List.of("./dev", verb), mavenOptions(), options, List.of(arguments));
+        String path =
+                "PATH="
+                        + folder.resolve("apache-maven-" + MAVEN + "/bin")
+                        + ":"
+                        + System.getenv("PATH");
+        return run(
+                sources,
+                List.of("env", path, "./dev", verb),
+                mavenOptions(),
+                options,
+                List.of(arguments));
     }
 
     private List<String> mavenOptions() {
