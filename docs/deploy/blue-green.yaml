@@ -1,4 +1,4 @@
-# A blue/green release of the application "payments". Apply it beside kubernetes.yaml, which has the Services for the seeds.
+# A blue/green release of the application "payments". Apply it beside cluster.yaml.
 #
 # The pod label "gossip-status: UP" decides who gets calls, both by gossip and through the Service. A pod without it is on hold:
 # it is registered and ready, but gets no calls. Blue starts with the label, and green without it.
@@ -54,24 +54,20 @@ items:
               securityContext:
                 allowPrivilegeEscalation: false
                 capabilities: {drop: [ALL]}
+              resources:
+                requests: {cpu: 100m, memory: 256Mi}
+              envFrom:
+                - {prefix: GOSSIP_DISCOVERY_, configMapRef: {name: shop-gossip}}
               env:
                 - {name: SPRING_APPLICATION_NAME, value: payments}
                 - {name: GOSSIP_DISCOVERY_REGISTRATION_STATUSFILE, value: /etc/gossip-status/status}
-                - {name: GOSSIP_DISCOVERY_CLUSTER, value: shop}
-                - {name: GOSSIP_DISCOVERY_BIND_ADDRESS, value: 0.0.0.0}
-                - {name: GOSSIP_DISCOVERY_BIND_PORT, value: "7946"}
                 - {name: GOSSIP_DISCOVERY_ADVERTISE_ADDRESS, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
-                - {name: GOSSIP_DISCOVERY_SEEDS, value: "dns:shop-gossip,dns:shop-gossip.shop.svc"}
-                - {name: GOSSIP_DISCOVERY_JOIN_READYSEEDS, value: "dns:shop-gossip-ready,dns:shop-gossip-ready.shop.svc"}
-                - {name: GOSSIP_DISCOVERY_SECURITY_KEYFILE, value: /etc/gossip/key}
                 - {name: JDK_JAVA_OPTIONS, value: "-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1"}
               volumeMounts:
                 - {name: gossip-key, mountPath: /etc/gossip, readOnly: true}
                 - {name: gossip-status, mountPath: /etc/gossip-status, readOnly: true}
               ports:
                 - {name: http, containerPort: 8080}
-                - {name: gossip-udp, containerPort: 7946, protocol: UDP}
-                - {name: gossip-tcp, containerPort: 7946, protocol: TCP}
               startupProbe:
                 httpGet: {path: /actuator/health/liveness, port: http}
                 periodSeconds: 2

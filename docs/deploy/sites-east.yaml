@@ -1,4 +1,4 @@
-# The link of the site "east" to the site "west", which is another Kubernetes cluster. Apply it beside kubernetes.yaml, in the namespace "shop".
+# The link of the site "east" to the site "west", which is another Kubernetes cluster. Apply it beside cluster.yaml and kubernetes.yaml, in the namespace "shop".
 # sites-west.yaml is the other side. Pods of one cluster need not reach those of the other: calls go through its Ingress.
 #
 # First create one key for the link, and give it to both clusters. It is not the key of either cluster:
@@ -43,7 +43,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: agent
-          image: example/gossip:1    # your image with Java 17 and /gossip.jar
+          image: example/gossip:1    # the agent's image, see the guide "Deploy"
           command: [java, -Xmx192m, -XX:+ExitOnOutOfMemoryError, -XX:+UseSerialGC, -jar, /gossip.jar]
           args:
             - agent
@@ -64,6 +64,7 @@ spec:
             - --export=orders
             - --failover=orders
           securityContext:
+            readOnlyRootFilesystem: true
             allowPrivilegeEscalation: false
             capabilities:
               drop: [ALL]
@@ -85,12 +86,6 @@ spec:
           ports:
             - name: link
               containerPort: 7950
-            - name: gossip-udp
-              protocol: UDP
-              containerPort: 7946
-            - name: gossip-tcp
-              protocol: TCP
-              containerPort: 7946
           # No probe depends on the other site. Otherwise each site would wait for the other.
           startupProbe:
             tcpSocket:
@@ -118,21 +113,6 @@ spec:
             secretName: link-east-west
             defaultMode: 0440
 ---
-# The policy in kubernetes.yaml also selects the agents, and does not allow the port of the link.
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: shop-link
-spec:
-  podSelector:
-    matchLabels:
-      app: shop-link
-  policyTypes: [Ingress]
-  ingress:
-    - ports:
-        - protocol: TCP
-          port: 7950
----
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -157,18 +137,6 @@ spec:
       targetPort: link
 ---
 # The Ingress leads only to pods of this cluster, so a call cannot circle between the sites.
-apiVersion: v1
-kind: Service
-metadata:
-  name: orders
-spec:
-  selector:
-    app: orders
-  ports:
-    - name: http
-      port: 80
-      targetPort: http
----
 # This opens orders to everybody who can reach the Ingress. The link's key does not protect calls.
 apiVersion: networking.k8s.io/v1
 kind: Ingress

@@ -6,6 +6,7 @@ spring:
     connect-timeout: 1s
     read-timeout: 5s
 
+management.endpoints.web.exposure.include: health,gossip
 management.endpoint.health:
   show-details: always
   probes.enabled: true

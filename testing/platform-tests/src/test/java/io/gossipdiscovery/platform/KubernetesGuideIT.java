@@ -24,6 +24,8 @@ class KubernetesGuideIT {
         String writeKey = "echo " + key + " > cluster.key\n";
         cluster.shell(Path.of("target"), writeKey + PAGE.block("create namespace").text());
         Namespace namespace = new Namespace(cluster, "shop");
+        run(cluster, "cluster.yaml");
+        run(cluster, "network-policy.yaml");
         run(cluster, "kubernetes.yaml");
         return namespace;
     }

@@ -19,6 +19,7 @@ class ManifestsIT {
         List<String> orders = shop.awaitOrders();
 
         try (Namespace team = Namespace.create(shop.cluster(), "shop-team", shop.key())) {
+            team.apply("cluster.yaml");
             team.apply("kubernetes.yaml");
             List<String> both = new ArrayList<>(orders);
             both.addAll(team.awaitReady(Shop.ORDERS, Shop.REPLICAS));

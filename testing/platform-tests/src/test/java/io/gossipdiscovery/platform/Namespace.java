@@ -27,8 +27,8 @@ final class Namespace implements AutoCloseable {
     }
 
     /**
-     * Follows the first lines of {@code kubernetes.yaml}. Fails if the namespace exists, so the
-     * tests never change or delete one that belongs to somebody else.
+     * Follows the first lines of {@code cluster.yaml}. Fails if the namespace exists, so the tests
+     * never change or delete one that belongs to somebody else.
      */
     static Namespace create(Cluster cluster, String name, String key) {
         cluster.kubectl().run("create", "namespace", name);
@@ -111,6 +111,14 @@ final class Namespace implements AutoCloseable {
                 "get",
                 "--raw",
                 "/api/v1/namespaces/%s/pods/%s:8080/proxy%s".formatted(name, pod, path));
+    }
+
+    /** Returns the state in which a pod's endpoint shows a service, such as CALLABLE. */
+    String stateOf(String service, String pod) {
+        return JsonMapper.shared()
+                .readTree(get(pod, "/actuator/gossip/" + service))
+                .required("state")
+                .asString();
     }
 
     /** Ends the process of a pod abruptly, and waits until its new container is ready. */

@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * What each Kubernetes test starts from, and restores before it ends: {@code kubernetes.yaml} in
- * the namespace "shop", a storefront that calls, and a plain Service for orders as the control.
+ * the namespace "shop", and a storefront that calls. The Service of orders is the control.
  */
 final class Shop implements AutoCloseable {
     static final String ORDERS = "app=orders";
@@ -21,7 +21,6 @@ final class Shop implements AutoCloseable {
         this.cluster = cluster;
         namespace = KubernetesGuideIT.deploy(cluster, key);
         namespace.addApplication("storefront");
-        namespace.kubectl("apply", "--filename", "src/test/resources/control.yaml");
     }
 
     Cluster cluster() {

@@ -82,7 +82,7 @@ class StalledRolloutIT {
         }
 
         // With the policy of the manifest back, the rollout completes by itself.
-        namespace.apply("kubernetes.yaml");
+        namespace.apply("network-policy.yaml");
         List<String> newPods = shop.awaitOrders();
         assertThat(newPods).doesNotContainAnyElementsOf(oldPods);
         traffic.awaitServedBy(newPods);

@@ -46,11 +46,11 @@ class SiteManifestsTest {
         Manifest backend =
                 manifest.object("Ingress", "orders")
                         .at("spec.rules.0.http.paths.0.backend.service");
-        Manifest service = manifest.object("Service", backend.text("name")).at("spec");
+        Manifest service = application.object("Service", backend.text("name")).at("spec");
 
         assertThat(agents.text("metadata.labels.gossip-cluster"))
                 .isEqualTo(
-                        application
+                        Manifest.read("cluster.yaml")
                                 .object("Service", "shop-gossip")
                                 .text("spec.selector.gossip-cluster"));
         assertThat(agents.at("spec.volumes").list()).contains(orders.at("spec.volumes.0"));

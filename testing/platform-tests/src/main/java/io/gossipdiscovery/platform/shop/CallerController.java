@@ -8,6 +8,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 
 import java.net.InetAddress;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,12 @@ class CallerController {
         } catch (UnknownHostException e) {
             return List.of();
         }
+    }
+
+    /** Returns the answer of a URL that only pods can reach. */
+    @GetMapping("/fetch")
+    String fetch(@RequestParam URI url) {
+        return RestClient.create().get().uri(url).retrieve().requiredBody(String.class);
     }
 
     private RestClient plainClient(String authority) {

@@ -1,13 +1,21 @@
 package io.gossipdiscovery.platform.shop;
 
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spring.spi.StatusOverride;
+
 import jakarta.servlet.http.HttpServletResponse;
 
-import org.springframework.beans.factory.annotation.Value;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;
+import org.springframework.core.env.Environment;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.client.RestClient;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -20,20 +28,46 @@ class ProviderController {
     private static final Duration WORK = Duration.ofMillis(20);
 
     private final String hostName;
+    private final ObjectProvider<StatusOverride> status;
 
-    ProviderController(@Value("${HOSTNAME:unknown}") String hostName) {
-        this.hostName = hostName;
+    /** The client of the service to which this application passes its calls, if there is one. */
+    private final @Nullable RestClient upstream;
+
+    ProviderController(
+            Environment environment,
+            ObjectProvider<StatusOverride> status,
+            RestClient.Builder loadBalanced,
+            RestClientBuilderConfigurer configurer) {
+        this.hostName = environment.getProperty("HOSTNAME", "unknown");
+        this.status = status;
+        String url = environment.getProperty("upstream.url");
+        RestClient.Builder builder =
+                environment.getProperty("upstream.balanced", Boolean.class, false)
+                        ? loadBalanced
+                        : configurer.configure(RestClient.builder());
+        this.upstream = url == null ? null : builder.clone().baseUrl(url).build();
     }
 
-    /** Answers with the name of the pod or container. */
+    /** Sets the status of this instance as an operator would. Kubernetes does not learn of it. */
+    @GetMapping("/status")
+    void status(@RequestParam InstanceStatus value) {
+        status.getObject().overrideStatus(value);
+    }
+
+    /** Answers with the name of the pod or container that has done the work. */
     @RequestMapping("/work")
-    String work(@RequestParam boolean close, HttpServletResponse response)
+    String work(@RequestParam boolean close, HttpMethod method, HttpServletResponse response)
             throws InterruptedException {
         Thread.sleep(WORK.toMillis());
         if (close) {
             response.setHeader(HttpHeaders.CONNECTION, "close");
         }
-        return hostName;
+        return upstream == null
+                ? hostName
+                : upstream.method(method)
+                        .uri("/work?close=true")
+                        .retrieve()
+                        .requiredBody(String.class);
     }
 
     /**

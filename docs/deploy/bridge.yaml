@@ -1,0 +1,94 @@
+# Two bridges, which serve Eureka's API at http://shop-bridge:8761/eureka/ and Consul's at http://shop-bridge:8500.
+# Apply it beside cluster.yaml, after you have stored the clients' tokens:
+#   kubectl --namespace shop create secret generic shop-bridge --from-file=tokens
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: shop-bridge
+spec:
+  replicas: 2
+  minReadySeconds: 10    # the new bridge must have caught up before an old one stops
+  selector:
+    matchLabels: {app: shop-bridge}
+  template:
+    metadata:
+      labels: {app: shop-bridge, gossip-cluster: shop}
+    spec:
+      topologySpreadConstraints:
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {app: shop-bridge}
+      securityContext:
+        runAsNonRoot: true
+        fsGroup: 1000    # lets the agent read its Secrets
+        seccompProfile: {type: RuntimeDefault}
+      containers:
+        - name: agent
+          image: example/gossip:1    # the agent's image, see the guide "Deploy"
+          args:
+            - agent
+            - --bind=0.0.0.0
+            - --advertise=$(POD_IP)
+            - --bind-port=$(GOSSIP_DISCOVERY_BIND_PORT)
+            - --seed=$(GOSSIP_DISCOVERY_SEEDS)
+            - --eureka=0.0.0.0:8761
+            - --consul=0.0.0.0:8500
+            - --token-file=/etc/bridge/tokens
+          # The agent reads the name of the cluster and the key file from these variables too.
+          envFrom:
+            - {prefix: GOSSIP_DISCOVERY_, configMapRef: {name: shop-gossip}}
+          env:
+            - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+          securityContext:
+            readOnlyRootFilesystem: true
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+          resources:
+            requests: {cpu: 50m, memory: 192Mi}
+          volumeMounts:
+            - {name: gossip-key, mountPath: /etc/gossip, readOnly: true}
+            - {name: tokens, mountPath: /etc/bridge, readOnly: true}
+          ports:
+            - {name: eureka, containerPort: 8761}
+            - {name: consul, containerPort: 8500}
+          lifecycle:
+            preStop:
+              sleep: {seconds: 5}    # until the Service no longer leads here
+          startupProbe:
+            httpGet: {path: /actuator/health/liveness, port: eureka}
+            periodSeconds: 2
+            failureThreshold: 60
+          livenessProbe:
+            httpGet: {path: /actuator/health/liveness, port: eureka}
+            timeoutSeconds: 5
+          readinessProbe:
+            httpGet: {path: /health, port: eureka}
+            periodSeconds: 2
+            timeoutSeconds: 5
+      volumes:
+        - name: gossip-key
+          secret: {secretName: shop-gossip, defaultMode: 0440}
+        - name: tokens
+          secret: {secretName: shop-bridge, defaultMode: 0440}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop-bridge
+spec:
+  selector: {app: shop-bridge}
+  sessionAffinity: ClientIP    # each bridge has its own indexes for Consul's blocking queries
+  ports:
+    - {name: eureka, port: 8761}
+    - {name: consul, port: 8500}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: shop-bridge
+spec:
+  minAvailable: 1
+  selector:
+    matchLabels: {app: shop-bridge}

@@ -1,0 +1,47 @@
+# Adds each Deployment of a kustomization to the cluster that ../cluster.yaml defines. The application must be its first container.
+# If a kustomization also has Deployments without the starter, annotate them with gossip: "false".
+apiVersion: kustomize.config.k8s.io/v1alpha1
+kind: Component
+
+patches:
+  - target: &deployments
+      kind: Deployment
+      annotationSelector: gossip!=false
+    patch: |
+      kind: Deployment
+      metadata: {name: any}
+      spec:
+        template:
+          metadata:
+            labels: {gossip-cluster: shop}
+          spec:
+            volumes:
+              - {name: gossip-key, secret: {secretName: shop-gossip}}
+
+# A patch would need the name of the container, and would discard its existing envFrom.
+resources: [container.yaml]
+replacements:
+  - source: {kind: GossipContainer, fieldPath: envFrom.0}
+    targets:
+      - select: *deployments
+        fieldPaths: ["spec.template.spec.containers.0.envFrom.[prefix=GOSSIP_DISCOVERY_]"]
+        options: {create: true}
+  - source: {kind: GossipContainer, fieldPath: env.0}
+    targets:
+      - select: *deployments
+        fieldPaths: ["spec.template.spec.containers.0.env.[name=GOSSIP_DISCOVERY_ADVERTISE_ADDRESS]"]
+        options: {create: true}
+  - source: {kind: GossipContainer, fieldPath: volumeMounts.0}
+    targets:
+      - select: *deployments
+        fieldPaths: ["spec.template.spec.containers.0.volumeMounts.[name=gossip-key]"]
+        options: {create: true}
+
+# Removes the object in container.yaml again, so that kustomizations with this component can be combined.
+transformers:
+  - |
+    apiVersion: builtin
+    kind: PatchTransformer
+    metadata: {name: remove-gossip-container}
+    target: {kind: GossipContainer}
+    patch: "{kind: GossipContainer, metadata: {name: application}, $patch: delete}"

@@ -1,0 +1,66 @@
+# Optional: admits gossip only from the pods of the cluster. You need this file if your namespace already denies other traffic.
+#
+# Where no policy existed, it closes every port that it does not name, including those for management and metrics, so add a rule for each.
+# Where your own policies restrict calls, delete the rule for port 8080, which would open that port to everybody.
+# If your namespaces also restrict egress, allow the same ports and DNS in that direction.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: shop-gossip
+spec:
+  podSelector:
+    matchLabels:
+      gossip-cluster: shop
+  policyTypes: [Ingress]
+  ingress:
+    # Gossip, from any namespace. Label a pod that only runs the command line with gossip-client, because starting pods would try to join it otherwise.
+    - from:
+        - namespaceSelector: {}
+          podSelector:
+            matchLabels:
+              gossip-client: shop
+        - namespaceSelector: {}
+          podSelector:
+            matchLabels:
+              gossip-cluster: shop
+      ports:
+        - protocol: UDP
+          port: 7946
+        - protocol: TCP
+          port: 7946
+    # Calls, from anywhere. To restrict them, add a "from".
+    - ports:
+        - protocol: TCP
+          port: 8080
+---
+# For bridge.yaml.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: shop-bridge
+spec:
+  podSelector:
+    matchLabels:
+      app: shop-bridge
+  policyTypes: [Ingress]
+  ingress:
+    - ports:
+        - protocol: TCP
+          port: 8761
+        - protocol: TCP
+          port: 8500
+---
+# For sites-east.yaml and sites-west.yaml.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: shop-link
+spec:
+  podSelector:
+    matchLabels:
+      app: shop-link
+  policyTypes: [Ingress]
+  ingress:
+    - ports:
+        - protocol: TCP
+          port: 7950
