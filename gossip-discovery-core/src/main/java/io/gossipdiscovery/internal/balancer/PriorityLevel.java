@@ -99,10 +99,6 @@ public final class PriorityLevel<T> {
         return members.get(0).candidate.priority();
     }
 
-    String site() {
-        return members.get(0).candidate.site();
-    }
-
     int siteWeight() {
         return members.get(0).candidate.siteWeight();
     }

@@ -149,11 +149,6 @@ public final class TcpProbe implements AutoCloseable {
         return Result.ofFailure(failure);
     }
 
-    /** Returns how the probe has ended. */
-    public Result result() {
-        return result;
-    }
-
     /** Returns why the probe has failed, or empty if the port has accepted it. */
     public Optional<IOException> failure() {
         return Optional.ofNullable(failure);

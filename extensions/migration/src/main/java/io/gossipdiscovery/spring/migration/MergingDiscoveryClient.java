@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -62,8 +61,7 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
                         service,
                         cache,
                         MergedListCache::fixed,
-                        theirs -> cache.candidates(service, theirs),
-                        List::isEmpty);
+                        theirs -> cache.candidates(service, theirs));
     }
 
     @Override
@@ -71,12 +69,7 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
         // Return a mutable copy, because callers may sort the list, as they can with other
         // registries.
         return new ArrayList<>(
-                find(
-                        service,
-                        lists,
-                        fixed -> fixed,
-                        theirs -> lists.list(service, theirs),
-                        List::isEmpty));
+                find(service, lists, fixed -> fixed, theirs -> lists.list(service, theirs)));
     }
 
     /**
@@ -84,18 +77,17 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
      * in the statically configured instances. The lookups follow the order of the discovery clients
      * in Spring Cloud, and the first non-empty result is returned.
      */
-    private <T> T find(
+    private <T extends List<?>> T find(
             String service,
             MergedListCache cache,
             Function<List<ServiceInstance>, T> ofFixed,
-            Function<@Nullable List<ServiceInstance>, T> merge,
-            Predicate<T> isEmpty) {
+            Function<@Nullable List<ServiceInstance>, T> merge) {
         List<ServiceInstance> before = first(clients.before(), service);
         if (!before.isEmpty()) {
             return ofFixed.apply(before);
         }
         T found = cache.mustAsk(service) ? null : merge.apply(cache.kept(service));
-        if (found == null || isEmpty.test(found)) {
+        if (found == null || found.isEmpty()) {
             try {
                 List<ServiceInstance> theirs =
                         first(clients.others(), merger.nameInOtherRegistry(service));
@@ -104,12 +96,12 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
             } catch (RuntimeException e) {
                 cache.failed(service, e);
                 found = merge.apply(cache.kept(service));
-                if (isEmpty.test(found)) {
+                if (found.isEmpty()) {
                     throw e;
                 }
             }
         }
-        return isEmpty.test(found) ? ofFixed.apply(first(clients.after(), service)) : found;
+        return found.isEmpty() ? ofFixed.apply(first(clients.after(), service)) : found;
     }
 
     private static List<ServiceInstance> first(List<DiscoveryClient> clients, String service) {

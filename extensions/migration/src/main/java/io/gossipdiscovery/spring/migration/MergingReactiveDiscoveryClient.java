@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -69,19 +68,13 @@ final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryCli
                                         service,
                                         cache,
                                         MergedListCache::fixed,
-                                        theirs -> cache.candidates(service, theirs),
-                                        List::isEmpty))
+                                        theirs -> cache.candidates(service, theirs)))
                 .defaultIfEmpty(MergedListCache.fixed(List.of()));
     }
 
     @Override
     public Flux<ServiceInstance> getInstances(String service) {
-        return find(
-                        service,
-                        lists,
-                        fixed -> fixed,
-                        theirs -> lists.list(service, theirs),
-                        List::isEmpty)
+        return find(service, lists, fixed -> fixed, theirs -> lists.list(service, theirs))
                 .flatMapIterable(found -> found);
     }
 
@@ -89,12 +82,11 @@ final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryCli
      * Tries the statically configured instances and the merged registries in Spring Cloud's client
      * order, and returns the first non-empty result.
      */
-    private <T> Mono<T> find(
+    private <T extends List<?>> Mono<T> find(
             String service,
             MergedListCache cache,
             Function<List<ServiceInstance>, T> ofFixed,
-            Function<@Nullable List<ServiceInstance>, T> merge,
-            Predicate<T> isEmpty) {
+            Function<@Nullable List<ServiceInstance>, T> merge) {
         // Query the reactive gossip client first. It waits for a starting node without blocking, so
         // the merge afterwards does not block either.
         Mono<T> known =
@@ -117,16 +109,14 @@ final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryCli
                                 failure -> {
                                     cache.failed(service, failure);
                                     T rest = merge.apply(cache.kept(service));
-                                    return isEmpty.test(rest)
-                                            ? Mono.error(failure)
-                                            : Mono.just(rest);
+                                    return rest.isEmpty() ? Mono.error(failure) : Mono.just(rest);
                                 });
         return Flux.concat(
                         first(clients.before(), service).map(ofFixed),
                         known,
                         asked,
                         first(clients.after(), service).map(ofFixed))
-                .filter(isEmpty.negate())
+                .filter(found -> !found.isEmpty())
                 .next();
     }
 
