@@ -21,6 +21,8 @@ jobs:
           set -x
           test "$GITHUB_REF_NAME" = "v$version"
           grep --fixed-strings --line-regexp "## $version" CHANGELOG.md
+      - name: The POM names its owner
+        run: mvn --batch-mode -Prelease --projects parents/published validate
 
   checks:
     needs: version
@@ -85,6 +87,7 @@ jobs:
         with:
           images: ghcr.io/${{ github.repository }}/agent
           tags: type=semver,pattern={{version}}
+          flavor: latest=false
       - uses: docker/build-push-action@v6
         with:
           context: extensions/cli

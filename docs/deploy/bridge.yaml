@@ -46,7 +46,7 @@ spec:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}
           resources:
-            requests: {cpu: 50m, memory: 192Mi}
+            requests: {cpu: 50m, memory: 192Mi}    # an idle bridge used 130 MiB
           volumeMounts:
             - {name: gossip-key, mountPath: /etc/gossip, readOnly: true}
             - {name: tokens, mountPath: /etc/bridge, readOnly: true}

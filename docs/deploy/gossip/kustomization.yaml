@@ -18,23 +18,23 @@ patches:
             volumes:
               - {name: gossip-key, secret: {secretName: shop-gossip}}
 
-# A patch would need the name of the container, and would discard its existing envFrom.
+# A patch would need the name of the container, and would discard its existing envFrom. Each path below appends an entry, which is then replaced.
 resources: [container.yaml]
 replacements:
   - source: {kind: GossipContainer, fieldPath: envFrom.0}
     targets:
       - select: *deployments
-        fieldPaths: ["spec.template.spec.containers.0.envFrom.[prefix=GOSSIP_DISCOVERY_]"]
+        fieldPaths: ["spec.template.spec.containers.0.envFrom.[prefix=new-gossip-entry]"]
         options: {create: true}
   - source: {kind: GossipContainer, fieldPath: env.0}
     targets:
       - select: *deployments
-        fieldPaths: ["spec.template.spec.containers.0.env.[name=GOSSIP_DISCOVERY_ADVERTISE_ADDRESS]"]
+        fieldPaths: ["spec.template.spec.containers.0.env.[name=new-gossip-entry]"]
         options: {create: true}
   - source: {kind: GossipContainer, fieldPath: volumeMounts.0}
     targets:
       - select: *deployments
-        fieldPaths: ["spec.template.spec.containers.0.volumeMounts.[name=gossip-key]"]
+        fieldPaths: ["spec.template.spec.containers.0.volumeMounts.[name=new-gossip-entry]"]
         options: {create: true}
 
 # Removes the object in container.yaml again, so that kustomizations with this component can be combined.

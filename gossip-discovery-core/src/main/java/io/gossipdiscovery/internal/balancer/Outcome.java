@@ -37,7 +37,7 @@ public enum Outcome {
         return this == ERROR || this == TIMEOUT;
     }
 
-    boolean isUnanswered() {
+    public boolean isUnanswered() {
         return this == TIMEOUT || this == ABANDONED;
     }
 }

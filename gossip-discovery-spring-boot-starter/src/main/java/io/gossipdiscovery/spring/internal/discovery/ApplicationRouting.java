@@ -4,7 +4,6 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.report.EndedInstance;
-import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.settings.FallbackTemplate;
@@ -70,11 +69,10 @@ public final class ApplicationRouting {
         return balancer;
     }
 
-    private static Optional<Instance> lastEnded(NodeLifecycle node, String service) {
+    private static Optional<EndedInstance> lastEnded(NodeLifecycle node, String service) {
         return node.runningNode().stream()
                 .flatMap(it -> it.diagnostics().endedInstances().stream())
-                .map(EndedInstance::instance)
-                .filter(it -> it.qualifiedService().equalsIgnoreCase(service))
+                .filter(it -> it.instance().qualifiedService().equalsIgnoreCase(service))
                 .reduce((earlier, later) -> later);
     }
 

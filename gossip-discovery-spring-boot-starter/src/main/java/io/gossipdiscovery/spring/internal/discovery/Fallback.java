@@ -1,6 +1,9 @@
 package io.gossipdiscovery.spring.internal.discovery;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.report.EndedInstance;
+import io.gossipdiscovery.internal.report.EndedInstance.Cause;
+import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Candidate;
@@ -25,8 +28,11 @@ final class Fallback {
     final ServiceInstance instance;
 
     private final Predicate<Instance> filter;
-    private final Supplier<Optional<Instance>> lastEnded;
+    private final Supplier<Optional<EndedInstance>> lastEnded;
     private volatile List<Instance> lastKnown = List.of();
+
+    /** Whether the last known instances may still run behind the fallback. */
+    private boolean mayStillRun;
 
     /** Whether the latest check has connected, since gossip last had a better instance. */
     boolean connects;
@@ -36,18 +42,35 @@ final class Fallback {
      *
      * @param lastEnded returns the service's instance that stopped last, if the node remembers one
      */
-    Fallback(Instance address, Predicate<Instance> filter, Supplier<Optional<Instance>> lastEnded) {
+    Fallback(
+            Instance address,
+            Predicate<Instance> filter,
+            Supplier<Optional<EndedInstance>> lastEnded) {
         this.instance = new GossipServiceInstance(address);
         this.filter = filter;
         this.lastEnded = lastEnded;
     }
 
-    /** Remembers the instances in the catalog, so that their restrictions outlive them. */
-    void see(List<CatalogEntry> listed) {
-        lastKnown =
-                listed.isEmpty()
-                        ? lastEnded.get().map(List::of).orElse(lastKnown)
-                        : listed.stream().map(CatalogEntry::instance).toList();
+    /**
+     * Remembers the instances in the catalog, so that their restrictions outlive them. Those of
+     * other sites count only while no local one is known.
+     */
+    void see(List<CatalogEntry> local, List<CatalogEntry> remote) {
+        EndedInstance ended = local.isEmpty() ? lastEnded.get().orElse(null) : null;
+        if (ended != null) {
+            lastKnown = List.of(ended.instance());
+            mayStillRun =
+                    ended.cause() == Cause.UNKNOWN
+                            || ended.cause() == Cause.DIED
+                                    && ended.evidence() != FailureEvidence.CONNECTION_REFUSED;
+        } else if (!local.isEmpty() || lastKnown.isEmpty()) {
+            lastKnown = instancesOf(local.isEmpty() ? remote : local);
+            mayStillRun = !local.isEmpty();
+        }
+    }
+
+    private static List<Instance> instancesOf(List<CatalogEntry> entries) {
+        return entries.stream().map(CatalogEntry::instance).toList();
     }
 
     boolean hasKnownInstances() {
@@ -60,8 +83,8 @@ final class Fallback {
     }
 
     private boolean mayLeadTo(Instance known) {
-        return known.status() != InstanceStatus.OUT_OF_SERVICE
-                && filter.test(known)
+        boolean isWithheld = known.status() == InstanceStatus.OUT_OF_SERVICE || !filter.test(known);
+        return !(isWithheld && mayStillRun)
                 && !known.metadata().containsKey(ServiceBalancer.API_VERSION)
                 && (instance.isSecure() || !new GossipServiceInstance(known).isSecure());
     }

@@ -5,6 +5,7 @@ import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Failover;
 import io.gossipdiscovery.routing.Priority;
@@ -13,6 +14,7 @@ import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.Cho
 import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.LoadBalancer;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.springframework.cloud.client.ServiceInstance;
 
 import java.util.ArrayList;
@@ -31,6 +33,8 @@ public final class ServiceBalancer {
     static final String API_VERSION = "API_VERSION";
 
     private static final String ZONE = "zone";
+
+    private static final Logger log = BackgroundLog.getLogger(ServiceBalancer.class);
 
     private final String service;
     private final Router router;
@@ -170,7 +174,7 @@ public final class ServiceBalancer {
 
     private void showToFallback(Catalog catalog) {
         if (fallback != null) {
-            fallback.see(catalog.all(service));
+            fallback.see(catalog.all(service), catalog.remote(service));
         }
     }
 
@@ -183,6 +187,11 @@ public final class ServiceBalancer {
                 .forEach(it -> all.add(withMetadata(it)));
         long now = System.nanoTime();
         if (fallback == null || !mayFallBack || !fallback.isAllowed()) {
+            if (fallback != null && mayFallBack && all.isEmpty()) {
+                log.warn(
+                        "Calls to {} do not use the fallback, because one of its last known instances is out of service, is filtered, has an API version or needs TLS",
+                        service);
+            }
             balancer.update(all, now);
             return;
         }
@@ -211,14 +220,12 @@ public final class ServiceBalancer {
         return fallback != null && fallback.instance.equals(instance);
     }
 
-    /** Records the instance to which a call has connected, or null if it has reached none. */
-    public void reached(@Nullable ServiceInstance instance) {
-        if (usesFallback != isFallback(instance)) {
-            usesFallback = isFallback(instance);
-        }
+    /** Records the instance that has answered a call, or null if none has. */
+    public void answeredBy(@Nullable ServiceInstance instance) {
+        usesFallback = isFallback(instance);
     }
 
-    /** Returns whether the latest call has reached the fallback. */
+    /** Returns whether the fallback has answered the latest call. */
     public boolean usesFallback() {
         return usesFallback;
     }

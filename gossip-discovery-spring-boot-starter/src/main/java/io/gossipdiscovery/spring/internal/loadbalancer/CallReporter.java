@@ -101,7 +101,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         if (completion.status() == CompletionContext.Status.DISCARD
                 && (chosen == null || chosen.getServer() == null)) {
             balancer.foundNoInstance(System.nanoTime());
-            service.reached(null);
+            service.answeredBy(null);
             log.update();
         }
         if (exception == null) {
@@ -145,7 +145,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     private void end(Call<ServiceInstance> call, Outcome outcome) {
         long now = System.nanoTime();
         call.end(outcome, now);
-        service.reached(call.instance());
+        service.answeredBy(outcome.isUnanswered() ? null : call.instance());
         if (outcome == Outcome.TIMEOUT) {
             log.timedOut(ServiceBalancer.targetOf(call.instance()), now);
         }
@@ -168,7 +168,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         }
         long now = System.nanoTime();
         call.end(failure, now);
-        service.reached(null);
+        service.answeredBy(null);
         log.update();
         boolean hasSpringRetry = request.getContext() instanceof RetryableRequestContext;
         if (connectRetry != null && failure != ConnectionFailure.BROKEN && !hasSpringRetry) {

@@ -30,10 +30,8 @@ import org.springframework.web.client.HttpClientErrorException.NotFound;
 import org.springframework.web.client.RestClient;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.EnumSet;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
@@ -66,6 +64,11 @@ class FallbackCallsTest {
 
         Restriction(UnaryOperator<Instance> change) {
             this.change = change;
+        }
+
+        /** TLS and API versions describe the service, whereas the others concern one instance. */
+        boolean outlivesInstance() {
+            return this != ON_HOLD && this != FILTERED;
         }
     }
 
@@ -152,43 +155,42 @@ class FallbackCallsTest {
 
     @ParameterizedTest
     @EnumSource
-    void aRestrictionAppliesEvenIfItsInstanceStoppedBeforeTheFirstCall(Restriction restriction) {
+    void anInstanceThatStoppedBeforeTheFirstCallCountsToo(Restriction restriction) {
         node(caller).register(restriction.change.apply(instance));
         node(caller).awaitVisible(1, LIMIT).join();
         node(caller).deregister(instance);
         node(caller).awaitVisible(1, LIMIT).join();
 
-        assertThat(chosen(service)).isEqualTo("none");
+        assertThat(chosen(service)).isEqualTo(restriction.outlivesInstance() ? "none" : "fallback");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void inEachStatusOnlyARestrictionRulesTheFallbackOut(Restriction restriction) {
+        for (InstanceStatus status :
+                EnumSet.complementOf(EnumSet.of(InstanceStatus.OUT_OF_SERVICE))) {
+            node(caller).register(instance.withStatus(status));
+            assertThat(chosen(service)).as("%s", status).isNotEqualTo("none");
+            node(caller).register(restriction.change.apply(instance.withStatus(status)));
+            assertThat(chosen(service)).as("%s", status).isNotEqualTo("fallback");
+        }
     }
 
     @Test
-    void inAnyHistoryTheLastKnownInstanceDecidesWhetherThereIsAFallback() {
-        long seed = Long.getLong("seed", 1);
-        Random random = new Random(seed);
-        List<String> steps = new ArrayList<>();
-        boolean isRestricted = false;
-        for (int i = 0; i < 100; i++) {
-            var status =
-                    List.of(
-                                    InstanceStatus.UP,
-                                    InstanceStatus.STARTING,
-                                    InstanceStatus.DOWN,
-                                    InstanceStatus.DRAINING)
-                            .get(random.nextInt(4));
-            Instance next = instance.withStatus(status);
-            if (random.nextInt(3) == 0) {
-                steps.add("gone");
-                node(caller).deregister(instance);
-            } else {
-                Restriction restriction =
-                        Restriction.values()[random.nextInt(Restriction.values().length)];
-                isRestricted = random.nextBoolean();
-                steps.add(status + (isRestricted ? " " + restriction : ""));
-                node(caller).register(isRestricted ? restriction.change.apply(next) : next);
-            }
-            assertThat(chosen(service))
-                    .as("seed %d: %s", seed, steps)
-                    .isNotEqualTo(isRestricted ? "fallback" : "none");
+    void theFallbackReturnsWhenACanaryIsRolledBack() {
+        GossipNode seed = caller.getBean(GossipNode.class);
+        try (Provider canary =
+                new Provider(
+                        "other",
+                        "other",
+                        seed.cluster(),
+                        seed.discovery().self().address().toString())) {
+            canary.node.discovery().register(Restriction.FILTERED.change.apply(instance));
+            await().atMost(LIMIT).until(() -> chosen(service).equals("none"));
+
+            canary.node.discovery().leave(LIMIT).join();
+
+            await().atMost(LIMIT).until(() -> chosen(service).equals("fallback"));
         }
     }
 
