@@ -60,7 +60,11 @@ class HeldSwarmTest {
         List<CatalogEntry> agreed = announced(cluster.node(0));
 
         assertThat(agreed).extracting(it -> it.instance().id()).doesNotHaveDuplicates();
-        running().forEach(node -> assertThat(announced(node)).isEqualTo(agreed));
+        running().forEach(node -> assertThat(gossiped(node)).isEqualTo(gossiped(cluster.node(0))));
+        // Each node decides for itself who is flapping, so the states may differ for a minute.
+        cluster.runFor(Duration.ofMinutes(1));
+        running()
+                .forEach(node -> assertThat(announced(node)).isEqualTo(announced(cluster.node(0))));
 
         List<Instance> expected = new ArrayList<>();
         for (int key = 0; key < KEYS; key++) {
@@ -136,6 +140,12 @@ class HeldSwarmTest {
      */
     private static List<CatalogEntry> announced(SimNode node) {
         return held(node).stream().filter(it -> it.isAnnounced()).toList();
+    }
+
+    private static List<?> gossiped(SimNode node) {
+        return announced(node).stream()
+                .map(it -> List.of(it.node(), it.instance(), it.hold()))
+                .toList();
     }
 
     private static List<CatalogEntry> held(SimNode node) {
