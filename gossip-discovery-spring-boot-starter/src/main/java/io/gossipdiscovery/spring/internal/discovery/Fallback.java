@@ -34,7 +34,7 @@ final class Fallback {
     /** Whether the last known instances may still run behind the fallback. */
     private boolean mayStillRun;
 
-    /** Whether the latest check has connected, since gossip last had a better instance. */
+    /** Whether the latest check has connected. Reset unless gossip has only last resorts. */
     boolean connects;
 
     /**

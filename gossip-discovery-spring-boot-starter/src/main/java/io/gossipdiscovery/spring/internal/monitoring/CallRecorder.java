@@ -46,7 +46,7 @@ public final class CallRecorder implements LoadBalancerLifecycle<Object, Object,
     public void onComplete(CompletionContext<Object, ServiceInstance, Object> outcome) {
         Response<ServiceInstance> chosen = outcome.getLoadBalancerResponse();
         if (chosen != null && balancer.isFallback(chosen.getServer())) {
-            // Every name has a fallback, even a misspelled one, so only a response counts.
+            // A misspelled name has a fallback too, so only a response counts.
             Found found = outcome.getThrowable() == null ? Found.AT_FALLBACK : Found.NOWHERE;
             called.add(balancer.service(), found, Instant.now());
         } else if (outcome.status() == CompletionContext.Status.DISCARD

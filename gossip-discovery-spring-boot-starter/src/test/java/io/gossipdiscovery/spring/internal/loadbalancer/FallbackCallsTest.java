@@ -29,6 +29,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.web.client.HttpClientErrorException.NotFound;
 import org.springframework.web.client.RestClient;
 
+import java.net.URI;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Map;
@@ -76,15 +77,15 @@ class FallbackCallsTest {
     static void start() {
         platform = new Provider("any", "platform", "other", "");
         pod = new Provider("any", "pod", "other", "");
-        caller = start(platform.instance.port());
-        withClosedFallback = start(1);
+        caller = start("http://127.0.0.1:" + platform.instance.port());
+        withClosedFallback = start("http://127.0.0.1:1");
     }
 
-    private static ConfigurableApplicationContext start(int fallbackPort) {
+    private static ConfigurableApplicationContext start(String fallback) {
         return APPLICATIONS.start(
                 "caller",
                 new Class<?>[] {Clients.class, Filter.class},
-                "gossip.discovery.load-balancer.fallback=http://127.0.0.1:" + fallbackPort,
+                "gossip.discovery.load-balancer.fallback=" + fallback,
                 "gossip.discovery.load-balancer.retry=false",
                 "spring.cloud.loadbalancer.retry.enabled=false",
                 "spring.cloud.discovery.client.simple.instances.fixed[0].uri=http://127.0.0.1:"
@@ -192,6 +193,21 @@ class FallbackCallsTest {
 
             await().atMost(LIMIT).until(() -> chosen(service).equals("fallback"));
         }
+    }
+
+    @Test
+    void aCallUsesTlsIfEitherItsUrlOrTheTemplateAsksForIt() {
+        assertThat(target(caller, "http")).hasScheme("http");
+        assertThat(target(caller, "https")).hasScheme("https").hasPort(platform.instance.port());
+        try (ConfigurableApplicationContext secure = start("https://{service}")) {
+            assertThat(target(secure, "http")).hasScheme("https").hasHost(service).hasPort(443);
+        }
+    }
+
+    private URI target(ConfigurableApplicationContext from, String scheme) {
+        LoadBalancerClient client = from.getBean(LoadBalancerClient.class);
+        return client.reconstructURI(
+                client.choose(service), URI.create(scheme + "://" + service + "/"));
     }
 
     @Test
