@@ -8,6 +8,8 @@
     </appender>
     <!-- Says that a library of Spring Cloud's is not there, where a test names all its configurations. -->
     <logger name="org.springframework.core.annotation.MergedAnnotation" level="error"/>
+    <!-- The root level that an application sets stays in the JVM, and must not hide the warnings that a later test expects. -->
+    <logger name="io.gossipdiscovery" level="warn"/>
     <root level="warn">
         <appender-ref ref="console"/>
     </root>

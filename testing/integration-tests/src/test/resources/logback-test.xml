@@ -8,6 +8,8 @@
     </appender>
     <!-- Warns about optional libraries of Spring Cloud that are missing. -->
     <logger name="org.springframework.core.annotation.MergedAnnotation" level="error"/>
+    <!-- The root level that an application sets stays in the JVM, and must not hide the warnings that a later test expects. -->
+    <logger name="io.gossipdiscovery" level="warn"/>
     <root level="warn">
         <appender-ref ref="console"/>
     </root>
