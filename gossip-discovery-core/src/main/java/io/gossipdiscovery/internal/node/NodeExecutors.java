@@ -30,9 +30,9 @@ final class NodeExecutors {
     private final ExecutorService callbacks;
     private final ExecutorService futures;
     private final ExecutorService seeds;
+    private final ExecutorService checks;
     private final ScheduledThreadPoolExecutor background;
     private final ScheduledThreadPoolExecutor keyFile;
-    private final ScheduledThreadPoolExecutor checks;
 
     NodeExecutors(int port) {
         this.port = port;
@@ -40,10 +40,9 @@ final class NodeExecutors {
         callbacks = growingPool("callbacks", new ThreadPoolExecutor.DiscardPolicy());
         futures = growingPool("futures", (task, closed) -> task.run());
         seeds = growingPool("seeds", new ThreadPoolExecutor.DiscardPolicy());
+        checks = growingPool("checks", new ThreadPoolExecutor.DiscardPolicy());
         background = executor("gossip-background-" + port);
         keyFile = executor("gossip-keys-" + port);
-        checks = executor("gossip-checks-" + port);
-        checks.setCorePoolSize(PortChecks.MAX_RUNNING);
     }
 
     /** Returns a new executor with one thread. The caller must shut it down. */
@@ -89,7 +88,7 @@ final class NodeExecutors {
         return keyFile;
     }
 
-    /** Returns the executor that runs the blocking connection attempts of {@link PortChecks}. */
+    /** Returns the pool for the blocking connection attempts, which {@link PortChecks} limits. */
     Executor checks() {
         return checks;
     }

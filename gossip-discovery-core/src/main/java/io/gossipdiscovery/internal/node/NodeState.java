@@ -189,7 +189,7 @@ public final class NodeState implements MemberListener {
 
     /** Starts the port checks that are due, and schedules the next run if anything is pending. */
     private void advance() {
-        keeper.advance(System.nanoTime()).forEach(it -> checks.execute(() -> check(it)));
+        keeper.advance(System.nanoTime()).forEach(this::start);
         CatalogSnapshot before = catalog;
         catalog = keeper.catalog();
         recorder.accept(before, catalog);
@@ -206,6 +206,14 @@ public final class NodeState implements MemberListener {
         advance();
         if (catalog != before) {
             changed();
+        }
+    }
+
+    private void start(PortChecks.Check check) {
+        try {
+            checks.execute(() -> check(check));
+        } catch (OutOfMemoryError e) {
+            keeper.checks().end(check, false); // no thread can start now, so try again later
         }
     }
 
