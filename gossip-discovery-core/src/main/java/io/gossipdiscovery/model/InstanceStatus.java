@@ -13,7 +13,7 @@ public enum InstanceStatus {
     STARTING,
     /** The instance is shutting down, but still answers calls. */
     DRAINING,
-    /** Taken out of service by an operator. */
+    /** An operator has taken the instance out of service, or it refuses traffic. */
     OUT_OF_SERVICE,
     /** The application reports that the instance is unhealthy. */
     DOWN,

@@ -98,13 +98,9 @@ public final class ServiceBalancer {
      * instances of the service use TLS. This happens while a service is switching to TLS.
      */
     public synchronized boolean isPlaintextAmongTls(Target address) {
-        List<Target> secure =
-                candidates.stream()
-                        .map(Candidate::instance)
-                        .filter(ServiceInstance::isSecure)
-                        .map(ServiceBalancer::targetOf)
-                        .toList();
-        return !secure.isEmpty() && !secure.contains(address);
+        List<ServiceInstance> all = candidates.stream().map(Candidate::instance).toList();
+        return all.stream().anyMatch(ServiceInstance::isSecure)
+                && all.stream().anyMatch(it -> !it.isSecure() && targetOf(it).equals(address));
     }
 
     /** Makes the load balancer prefer the instances of a zone. */

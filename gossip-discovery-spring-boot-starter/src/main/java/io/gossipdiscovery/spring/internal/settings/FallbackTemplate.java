@@ -17,10 +17,12 @@ public final class FallbackTemplate {
 
     /**
      * The names that have a fallback: one DNS label that selects no site. A gateway may take the
-     * name from a request, which must not be able to choose an arbitrary host.
+     * name from a request, which must not be able to choose an arbitrary host. On Google Cloud and
+     * AWS, {@code metadata} and {@code instance-data} resolve to the machine's metadata server.
      */
     private static final Pattern SERVICE =
-            Pattern.compile("(?!localhost$|.*--)[a-z][a-z0-9-]{0,62}(?<!-)");
+            Pattern.compile(
+                    "(?!(localhost|metadata|instance-data)$|.*--)[a-z][a-z0-9-]{0,62}(?<!-)");
 
     private FallbackTemplate() {}
 

@@ -41,6 +41,14 @@ class ServiceBalancerTest {
         assertThat(service.isPlaintextAmongTls(new Target(HOST, 443))).isFalse();
     }
 
+    /** Otherwise its check would skip the handshake, and pass despite a wrong certificate. */
+    @Test
+    void theFallbackOfAServiceWithTlsDoesNotCountAsPlaintext() {
+        service.useMerged(List.of(instance(443, true)));
+
+        assertThat(service.isPlaintextAmongTls(new Target("orders", 443))).isFalse();
+    }
+
     private static Candidate<ServiceInstance> instance(int port, boolean secure) {
         return Candidate.of(
                 new DefaultServiceInstance("orders-" + port, "orders", HOST, port, secure),

@@ -35,6 +35,8 @@ class FallbackTemplateTest {
                 "2130706433",
                 "0x7f000001",
                 "LOCALHOST",
+                "metadata",
+                "instance-data",
                 "[::1]",
                 "a:81",
                 "a@b",
