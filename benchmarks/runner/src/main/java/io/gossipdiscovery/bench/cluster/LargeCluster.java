@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 /** Hundreds of real nodes in one cluster: its start, changes and kills. */
 public final class LargeCluster implements Benchmark {
     /** Heap for each member that a node knows, with room for the garbage collector. */
-    private static final long HEAP_BYTES_PER_MEMBER = 2_200;
+    private static final long HEAP_BYTES_PER_MEMBER = 4_000;
 
     private static final long BASE_HEAP_BYTES = 256L << 20;
 
