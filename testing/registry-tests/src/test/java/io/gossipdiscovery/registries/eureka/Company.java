@@ -249,6 +249,7 @@ final class Company implements AutoCloseable {
     /**
      * Returns the warnings and errors of Eureka's client. Leaves out that a task took longer than
      * its short interval, which happens at each stop: the client waits for 3 s and blocks the task.
+     * The task's next run may then be rejected, because the client has shut down its executor.
      */
     static List<String> complaints(Child child) {
         return child.output()
@@ -258,6 +259,7 @@ final class Company implements AutoCloseable {
                                 it.matches(
                                         ".*(WARN|ERROR)\\b.*(netflix|[Ee]ureka|DiscoveryClient).*"))
                 .filter(it -> !it.contains("task supervisor timed out"))
+                .filter(it -> !it.contains("task supervisor shutting down"))
                 .toList();
     }
 
