@@ -13,9 +13,9 @@ public enum InstanceStatus {
     STARTING,
     /** The instance is shutting down, but still answers calls. */
     DRAINING,
-    /** An operator has taken the instance out of service, or it refuses traffic. */
+    /** An operator has taken the instance out of service. */
     OUT_OF_SERVICE,
-    /** The application reports that the instance is unhealthy. */
+    /** The application reports that the instance is unhealthy, or refuses traffic. */
     DOWN,
     /** A received status that this version of the library does not recognize. */
     UNKNOWN

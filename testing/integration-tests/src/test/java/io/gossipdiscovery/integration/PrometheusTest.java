@@ -69,7 +69,7 @@ class PrometheusTest {
 
         start(program, Applications.port(gateway));
 
-        awaitTargets("gateway UP up", "stock OUT_OF_SERVICE up", "vets UP up");
+        awaitTargets("gateway UP up", "stock DOWN up", "vets UP up");
         assertThat(targets().stream().map(it -> JsonPath.<Object>read(it, "discoveredLabels")))
                 .anySatisfy(
                         labels ->

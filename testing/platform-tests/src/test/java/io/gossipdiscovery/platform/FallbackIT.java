@@ -20,8 +20,29 @@ class FallbackIT {
     @Test
     @Tag("release")
     void aCallerWhoseGossipIsBlockedSurvivesARolloutAndReportsTheProblem(Shop shop) {
+        rollOutWhileTheCallerIsBlocked(shop, shop.callOrders());
+    }
+
+    @Test
+    @Tag("release")
+    void aPodThatIsNotReadyDoesNotRuleTheServiceOut(Shop shop) {
         Namespace namespace = shop.namespace();
         Traffic traffic = shop.callOrders();
+        String storefront = shop.awaitStorefront();
+
+        namespace.get(shop.awaitOrders().get(0), "/refuse");
+        await("the end of the pod's grace period")
+                .until(
+                        () ->
+                                namespace
+                                        .get(storefront, "/actuator/gossip/orders")
+                                        .contains("\"state\":\"DOWN\""));
+
+        rollOutWhileTheCallerIsBlocked(shop, traffic);
+    }
+
+    private static void rollOutWhileTheCallerIsBlocked(Shop shop, Traffic traffic) {
+        Namespace namespace = shop.namespace();
         String storefront = shop.awaitStorefront();
         String address = namespace.kubectl("get", "pod", storefront, "-ojsonpath={.status.podIP}");
 

@@ -123,11 +123,8 @@ public final class HealthGroupCheck extends StatusCheck {
     private InstanceStatus asProbed(Set<Status> statuses) {
         HealthEndpointGroup group = Objects.requireNonNull(groups.getObject().get(name));
         Status status = group.getStatusAggregator().getAggregateStatus(statuses);
-        if (group.getHttpCodeStatusMapper().getStatusCode(status) < FIRST_FAILING_CODE) {
-            return InstanceStatus.UP;
-        }
-        return Status.OUT_OF_SERVICE.equals(status)
-                ? InstanceStatus.OUT_OF_SERVICE
+        return group.getHttpCodeStatusMapper().getStatusCode(status) < FIRST_FAILING_CODE
+                ? InstanceStatus.UP
                 : InstanceStatus.DOWN;
     }
 }

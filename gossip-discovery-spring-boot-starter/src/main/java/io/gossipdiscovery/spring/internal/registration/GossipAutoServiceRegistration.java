@@ -151,13 +151,13 @@ public final class GossipAutoServiceRegistration
     }
 
     /**
-     * Takes the application out of service. If it is UP, it first becomes DRAINING for a grace
-     * period, during which it is called only as a last resort. This keeps a service available if
-     * all its instances refuse traffic for a moment.
+     * Makes the application DOWN. If it is UP, it first becomes DRAINING for a grace period, during
+     * which it is called only as a last resort. This keeps a service available if all its instances
+     * refuse traffic for a moment.
      */
     private synchronized void refuseTraffic() {
         if (readiness == InstanceStatus.STARTING) {
-            setReadiness(InstanceStatus.OUT_OF_SERVICE);
+            setReadiness(InstanceStatus.DOWN);
         } else if (readiness == InstanceStatus.UP) {
             setReadiness(InstanceStatus.DRAINING);
             ScheduledExecutorService timer = DaemonThreads.named("gossip-status-timer");
@@ -172,7 +172,7 @@ public final class GossipAutoServiceRegistration
     /** Stops all calls, unless the readiness has changed again since the grace period began. */
     private synchronized void endGracePeriod(ScheduledExecutorService timer) {
         if (!timer.isShutdown()) {
-            setReadiness(InstanceStatus.OUT_OF_SERVICE);
+            setReadiness(InstanceStatus.DOWN);
         }
     }
 
@@ -351,7 +351,11 @@ public final class GossipAutoServiceRegistration
         }
     }
 
+    /** A hold outranks every other status, because callers must not bypass it by the fallback. */
     private InstanceStatus status() {
+        if (checkResults.containsValue(InstanceStatus.OUT_OF_SERVICE)) {
+            return InstanceStatus.OUT_OF_SERVICE;
+        }
         InstanceStatus worst = readiness;
         for (InstanceStatus result : checkResults.values()) {
             if (result != InstanceStatus.UP

@@ -53,7 +53,7 @@ class HealthGroupCheckTest {
 
         database.status = Status.OUT_OF_SERVICE;
         awaitStatus(context, InstanceStatus.DRAINING);
-        awaitStatus(context, InstanceStatus.OUT_OF_SERVICE);
+        awaitStatus(context, InstanceStatus.DOWN);
 
         database.status = Status.UP;
         awaitStatus(context, InstanceStatus.UP);

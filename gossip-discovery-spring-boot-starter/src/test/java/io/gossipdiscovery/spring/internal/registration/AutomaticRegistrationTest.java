@@ -90,7 +90,7 @@ class AutomaticRegistrationTest {
         GossipDiscovery node = context.getBean(GossipNode.class).discovery();
         assertThat(node.route("shop").instances()).as("the last resort").hasSize(1);
 
-        awaitStatus(context, InstanceStatus.OUT_OF_SERVICE);
+        awaitStatus(context, InstanceStatus.DOWN);
         assertThat(node.route("shop").instances()).isEmpty();
 
         AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -86,6 +87,19 @@ class OnHoldTest {
 
         Files.writeString(file, "DOWN");
         awaitStatus(shop, InstanceStatus.DRAINING);
+    }
+
+    @Test
+    void aHoldStaysVisibleWhileTheApplicationRefusesTraffic() throws IOException {
+        Path file = Files.writeString(folder.resolve("status"), "");
+        ConfigurableApplicationContext shop =
+                applications.start("shop", "gossip.discovery.registration.status-file=" + file);
+
+        AvailabilityChangeEvent.publish(shop, ReadinessState.REFUSING_TRAFFIC);
+        // Stopping ends the grace period at once.
+        shop.getBean(GossipAutoServiceRegistration.class).stop();
+
+        assertThat(statuses(shop)).containsExactly(InstanceStatus.OUT_OF_SERVICE);
     }
 
     @Test

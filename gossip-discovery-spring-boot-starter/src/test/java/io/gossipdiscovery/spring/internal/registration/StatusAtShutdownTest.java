@@ -61,7 +61,7 @@ class StatusAtShutdownTest {
     void anInstanceThatRefusesTrafficStaysOut() {
         AvailabilityChangeEvent.publish(stock, ReadinessState.REFUSING_TRAFFIC);
 
-        assertThat(statusesAtShutdownFrom(InstanceStatus.OUT_OF_SERVICE)).isEmpty();
+        assertThat(statusesAtShutdownFrom(InstanceStatus.DOWN)).isEmpty();
     }
 
     @Test

@@ -7,7 +7,10 @@ import jakarta.servlet.http.HttpServletResponse;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.env.Environment;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
@@ -29,6 +32,7 @@ class ProviderController {
 
     private final String hostName;
     private final ObjectProvider<StatusOverride> status;
+    private final ApplicationEventPublisher events;
 
     /** The client of the service to which this application passes its calls, if there is one. */
     private final @Nullable RestClient upstream;
@@ -36,10 +40,12 @@ class ProviderController {
     ProviderController(
             Environment environment,
             ObjectProvider<StatusOverride> status,
+            ApplicationEventPublisher events,
             RestClient.Builder loadBalanced,
             RestClientBuilderConfigurer configurer) {
         this.hostName = environment.getProperty("HOSTNAME", "unknown");
         this.status = status;
+        this.events = events;
         String url = environment.getProperty("upstream.url");
         RestClient.Builder builder =
                 environment.getProperty("upstream.balanced", Boolean.class, false)
@@ -52,6 +58,12 @@ class ProviderController {
     @GetMapping("/status")
     void status(@RequestParam InstanceStatus value) {
         status.getObject().overrideStatus(value);
+    }
+
+    /** Makes the readiness probe fail, so that Kubernetes removes this pod from its Service. */
+    @GetMapping("/refuse")
+    void refuseTraffic() {
+        AvailabilityChangeEvent.publish(events, this, ReadinessState.REFUSING_TRAFFIC);
     }
 
     /** Answers with the name of the pod or container that has done the work. */
