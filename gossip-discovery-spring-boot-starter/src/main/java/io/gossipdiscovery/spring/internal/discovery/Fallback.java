@@ -77,16 +77,25 @@ final class Fallback {
         return !lastKnown.isEmpty();
     }
 
-    /** The platform may choose any instance, so each of them must be acceptable for each call. */
-    boolean isAllowed() {
-        return lastKnown.stream().allMatch(this::mayLeadTo);
-    }
-
-    private boolean mayLeadTo(Instance known) {
-        boolean isWithheld = known.status() == InstanceStatus.OUT_OF_SERVICE || !filter.test(known);
-        return !(isWithheld && mayStillRun)
-                && !known.metadata().containsKey(ServiceBalancer.API_VERSION)
-                && (instance.isSecure() || !new GossipServiceInstance(known).isSecure());
+    /**
+     * Returns why calls must not go to the fallback, or empty if they may. The platform may choose
+     * any instance, so each of them must be acceptable for each call.
+     */
+    Optional<String> restriction() {
+        for (Instance known : lastKnown) {
+            if (mayStillRun && known.status() == InstanceStatus.OUT_OF_SERVICE) {
+                return Optional.of(known.id() + " is out of service");
+            } else if (mayStillRun && !filter.test(known)) {
+                return Optional.of(known.id() + " is rejected by an InstanceFilter");
+            } else if (known.metadata().containsKey(ServiceBalancer.API_VERSION)) {
+                return Optional.of(known.id() + " declares an API version");
+            } else if (!instance.isSecure() && new GossipServiceInstance(known).isSecure()) {
+                return Optional.of(
+                        known.id()
+                                + " uses TLS, and gossip.discovery.load-balancer.fallback is not an https URL");
+            }
+        }
+        return Optional.empty();
     }
 
     Candidate<ServiceInstance> candidate() {

@@ -182,15 +182,22 @@ public final class ServiceBalancer {
                 .filter(it -> it.instance().getPort() != 0)
                 .forEach(it -> all.add(withMetadata(it)));
         long now = System.nanoTime();
-        if (fallback == null || !mayFallBack || !fallback.isAllowed()) {
-            if (fallback != null && mayFallBack && all.isEmpty()) {
+        if (fallback != null && mayFallBack) {
+            Optional<String> restriction = fallback.restriction();
+            if (restriction.isEmpty()) {
+                updateWith(fallback, all, now);
+                return;
+            } else if (all.isEmpty()) {
                 log.warn(
-                        "Calls to {} do not use the fallback, because one of its last known instances is out of service, is filtered, has an API version or needs TLS",
-                        service);
+                        "Calls to {} do not use the fallback, because the instance {}",
+                        service,
+                        restriction.get());
             }
-            balancer.update(all, now);
-            return;
         }
+        balancer.update(all, now);
+    }
+
+    private void updateWith(Fallback fallback, List<Candidate<ServiceInstance>> all, long now) {
         boolean hasOnlyLastResorts =
                 !all.isEmpty()
                         && all.stream().allMatch(it -> it.priority() == Priority.LAST_RESORT);

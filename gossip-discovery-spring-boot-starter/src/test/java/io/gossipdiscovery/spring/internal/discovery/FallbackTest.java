@@ -38,7 +38,7 @@ class FallbackTest {
             Cause cause, FailureEvidence evidence, boolean isAllowed) {
         for (Instance withheld :
                 List.of(POD.withStatus(InstanceStatus.OUT_OF_SERVICE), POD.withId("canary"))) {
-            assertThat(longAfterEnd(NAME, withheld, cause, evidence).isAllowed())
+            assertThat(longAfterEnd(NAME, withheld, cause, evidence).restriction().isEmpty())
                     .isEqualTo(isAllowed);
         }
     }
@@ -49,7 +49,7 @@ class FallbackTest {
         Fallback fallback =
                 longAfterEnd(NAME.withSecure(isSecure), POD.withSecure(true), Cause.LEFT, null);
 
-        assertThat(fallback.isAllowed()).isEqualTo(isSecure);
+        assertThat(fallback.restriction().isEmpty()).isEqualTo(isSecure);
     }
 
     /**
