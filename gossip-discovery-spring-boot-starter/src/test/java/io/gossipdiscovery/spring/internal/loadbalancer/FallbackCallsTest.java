@@ -7,8 +7,10 @@ import static org.awaitility.Awaitility.await;
 import com.jayway.jsonpath.JsonPath;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
@@ -31,10 +33,18 @@ import org.springframework.web.client.RestClient;
 
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** When calls go to the address in {@code load-balancer.fallback}. No call is retried. */
 @Tag("slow")
@@ -148,6 +158,28 @@ class FallbackCallsTest {
     }
 
     @Test
+    void aFallbackThatRefusesConnectionsTakesNoCallFromAnotherSite() {
+        GossipDiscovery node = node(withClosedFallback);
+        node.held()
+                .announce(
+                        new SiteLink(
+                                "eu",
+                                "us",
+                                0,
+                                SiteLink.State.LINKED,
+                                Instant.EPOCH,
+                                Duration.ZERO,
+                                ""));
+        node.held()
+                .hold(
+                        instance.withRemote(new Instance.Remote("us", true, true, 0)),
+                        Holding.ELSEWHERE);
+        await().atMost(LIMIT).until(() -> !node.route(service).instances().isEmpty());
+
+        assertThat(Stream.generate(() -> call(withClosedFallback)).limit(20)).containsOnly("pod");
+    }
+
+    @Test
     void aMisspelledNameIsStillShownAsUnknown() {
         assertThatThrownBy(() -> call(withClosedFallback)).hasMessageContaining("I/O error");
 
@@ -177,15 +209,73 @@ class FallbackCallsTest {
         }
     }
 
+    /**
+     * The control is a Service that also has a ready pod without gossip, and so answers every call.
+     * Only an instance that is withheld on purpose is a reason to do worse. Calls keep arriving
+     * during each change.
+     */
+    @Test
+    void inAnyHistoryACallFindsAnInstanceUnlessOneIsWithheld() {
+        long seed = Long.getLong("sim.seed", new Random().nextLong());
+        Random random = new Random(seed);
+        InstanceStatus[] statuses = InstanceStatus.values();
+        Map<String, Instance> pods = new TreeMap<>();
+        try (Provider peer = peer()) {
+            for (int step = 0; step < 60; step++) {
+                Instance changed =
+                        instance.withId("pod-" + random.nextInt(3))
+                                .withStatus(statuses[random.nextInt(statuses.length)])
+                                .withMetadata(
+                                        random.nextInt(5) == 0 ? "canary" : "step", "" + step);
+                if (random.nextBoolean()) {
+                    pods.put(changed.id(), changed);
+                    peer.node.discovery().register(changed);
+                } else {
+                    pods.remove(changed.id());
+                    peer.node.discovery().deregister(changed);
+                }
+                var visible = peer.node.discovery().awaitVisible(1, LIMIT);
+                while (!visible.isDone()) {
+                    chosen(service);
+                }
+                String history = "seed %d, step %d: %s".formatted(seed, step, pods.values());
+                await(history)
+                        .atMost(LIMIT)
+                        .pollInterval(Duration.ofMillis(1))
+                        .until(() -> chosen(service), acceptable(pods.values())::contains);
+            }
+        }
+    }
+
+    private static List<String> acceptable(Collection<Instance> pods) {
+        Predicate<Instance> isCanary = it -> it.metadata().containsKey("canary");
+        Function<InstanceStatus, List<String>> unfiltered =
+                status ->
+                        pods.stream()
+                                .filter(isCanary.negate().and(it -> it.status() == status))
+                                .map(Instance::id)
+                                .toList();
+        List<String> up = unfiltered.apply(InstanceStatus.UP);
+        if (!up.isEmpty()) {
+            return up;
+        }
+        if (pods.stream()
+                .noneMatch(isCanary.or(it -> it.status() == InstanceStatus.OUT_OF_SERVICE))) {
+            return List.of("fallback");
+        }
+        List<String> draining = unfiltered.apply(InstanceStatus.DRAINING);
+        return draining.isEmpty() ? List.of("none") : draining;
+    }
+
+    private static Provider peer() {
+        GossipNode seed = caller.getBean(GossipNode.class);
+        return new Provider(
+                "other", "other", seed.cluster(), seed.discovery().self().address().toString());
+    }
+
     @Test
     void theFallbackReturnsWhenACanaryIsRolledBack() {
-        GossipNode seed = caller.getBean(GossipNode.class);
-        try (Provider canary =
-                new Provider(
-                        "other",
-                        "other",
-                        seed.cluster(),
-                        seed.discovery().self().address().toString())) {
+        try (Provider canary = peer()) {
             canary.node.discovery().register(Restriction.FILTERED.change.apply(instance));
             await().atMost(LIMIT).until(() -> chosen(service).equals("none"));
 
