@@ -85,11 +85,14 @@ final class Fallback {
         for (Instance known : lastKnown) {
             if (mayStillRun && known.status() == InstanceStatus.OUT_OF_SERVICE) {
                 return Optional.of(known.id() + " is out of service");
-            } else if (mayStillRun && !filter.test(known)) {
+            }
+            if (mayStillRun && !filter.test(known)) {
                 return Optional.of(known.id() + " is rejected by an InstanceFilter");
-            } else if (known.metadata().containsKey(ServiceBalancer.API_VERSION)) {
+            }
+            if (known.metadata().containsKey(ServiceBalancer.API_VERSION)) {
                 return Optional.of(known.id() + " declares an API version");
-            } else if (!instance.isSecure() && new GossipServiceInstance(known).isSecure()) {
+            }
+            if (!instance.isSecure() && new GossipServiceInstance(known).isSecure()) {
                 return Optional.of(
                         known.id()
                                 + " uses TLS, and gossip.discovery.load-balancer.fallback is not an https URL");

@@ -351,9 +351,10 @@ public final class GossipAutoServiceRegistration
         }
     }
 
-    /** A hold outranks every other status, because callers must not bypass it by the fallback. */
+    /** A hold outranks DOWN, which would let callers reach this instance through the fallback. */
     private InstanceStatus status() {
-        if (checkResults.containsValue(InstanceStatus.OUT_OF_SERVICE)) {
+        if (readiness != InstanceStatus.STARTING
+                && checkResults.containsValue(InstanceStatus.OUT_OF_SERVICE)) {
             return InstanceStatus.OUT_OF_SERVICE;
         }
         InstanceStatus worst = readiness;

@@ -49,7 +49,8 @@ class FallbackTest {
         Fallback fallback =
                 longAfterEnd(NAME.withSecure(isSecure), POD.withSecure(true), Cause.LEFT, null);
 
-        assertThat(fallback.restriction().isEmpty()).isEqualTo(isSecure);
+        assertThat(fallback.restriction().orElse("none"))
+                .startsWith(isSecure ? "none" : "pod uses TLS");
     }
 
     /**

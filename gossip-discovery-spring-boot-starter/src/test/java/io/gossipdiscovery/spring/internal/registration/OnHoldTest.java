@@ -96,8 +96,11 @@ class OnHoldTest {
                 applications.start("shop", "gossip.discovery.registration.status-file=" + file);
 
         AvailabilityChangeEvent.publish(shop, ReadinessState.REFUSING_TRAFFIC);
-        // Stopping ends the grace period at once.
-        shop.getBean(GossipAutoServiceRegistration.class).stop();
+        // A restart of the registration ends the grace period at once.
+        GossipAutoServiceRegistration registration =
+                shop.getBean(GossipAutoServiceRegistration.class);
+        registration.stop();
+        registration.start();
 
         assertThat(statuses(shop)).containsExactly(InstanceStatus.OUT_OF_SERVICE);
     }
