@@ -8,6 +8,8 @@ import io.gossipdiscovery.sim.SimSetup;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
 import java.util.SplittableRandom;
@@ -88,6 +90,49 @@ class EventSwarmTest {
         assertThat(cluster.node(away).events().lostCount())
                 .as("seed %d", seed)
                 .isGreaterThan(earlierReports);
+    }
+
+    /**
+     * While a minority is cut off, the others publish and are replaced by nodes at new addresses,
+     * as in a rollout on Kubernetes. The minority then learns of many new members at once.
+     */
+    @RandomSeeds(value = 100, fresh = 10, countProperty = "sim.events")
+    void aMinorityIsToldAlthoughTheMajorityWasReplaced(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        int minority = random.nextInt(2, 5);
+        int firstNew = 2 * minority + random.nextInt(4);
+        int size = firstNew + random.nextInt(1, 8);
+        SimCluster cluster =
+                SimCluster.of(size)
+                        .seed(seed)
+                        .scenario("replaced majority")
+                        .seeds(0, firstNew)
+                        .build();
+        int[] old = IntStream.range(0, firstNew).toArray();
+        IntStream.of(old).forEach(cluster::start);
+        cluster.runUntil(() -> cluster.converged(old), Duration.ofSeconds(20));
+        cluster.runFor(Duration.ofSeconds(5));
+
+        cluster.network().isolate(IntStream.range(0, minority).toArray());
+        cluster.runFor(Duration.ofSeconds(random.nextInt(40, 120)));
+        cluster.publish(minority, "test", new byte[10]);
+        IntStream.range(minority, firstNew).forEach(cluster::leave);
+        cluster.runFor(Duration.ofSeconds(5));
+        IntStream.range(firstNew, size).forEach(cluster::start);
+        cluster.runFor(Duration.ofMillis(random.nextInt(10_000)));
+
+        cluster.network().heal();
+        cluster.runUntil(cluster::converged, Duration.ofSeconds(60));
+        cluster.runFor(Duration.ofSeconds(2));
+
+        assertThat(cluster.silentGaps()).as("seed %d", seed).isEmpty();
+    }
+
+    /** Runs the seeds that have revealed a defect. */
+    @ParameterizedTest
+    @ValueSource(longs = {582233551})
+    void earlierGapsStayReported(long seed) {
+        aNodeThatMissesAnEventIsTold(seed);
     }
 
     /**

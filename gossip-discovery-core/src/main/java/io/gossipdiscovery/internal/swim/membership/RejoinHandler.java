@@ -50,6 +50,13 @@ public final class RejoinHandler {
     private final Set<Address> silent = new LinkedHashSet<>();
 
     /**
+     * The number of other live members that are not {@link #silent}. It is counted from the
+     * changes, because the member list already contains all the members that a packet has brought,
+     * and those must not hide that this node was in the minority.
+     */
+    private int replying;
+
+    /**
      * Whether this node removed an unresponsive member from its list while a partition cut it off
      * from most of the cluster. After such removals, the remaining members can look like a
      * majority. This flag remembers the partition, so that its end is still recognized.
@@ -152,16 +159,18 @@ public final class RejoinHandler {
         if (change.member() == members.self()) {
             return;
         }
+        if (isReplying(change.before())) {
+            replying--;
+        }
         if (after == null) {
-            hasForgottenMajority |= isInMinority(change.member());
+            hasForgottenMajority |= isInMinority();
             silent.remove(address);
         } else if (isSilent(change.member())) {
             silent.add(address);
         } else {
             boolean hasArrived = change.isArrivalOrDeparture() && after.status().isLive();
             boolean hasEnded = !after.status().isLive() && silent.contains(address);
-            if ((hasArrived || hasEnded)
-                    && (hasForgottenMajority || isInMinority(change.member()))) {
+            if ((hasArrived || hasEnded) && (hasForgottenMajority || isInMinority())) {
                 hasForgottenMajority = false;
                 ended();
             }
@@ -169,23 +178,24 @@ public final class RejoinHandler {
                 silent.remove(address);
             }
         }
+        if (isReplying(after)) {
+            replying++;
+        }
+    }
+
+    private boolean isReplying(@Nullable MemberSnapshot member) {
+        return member != null
+                && member.status().isLive()
+                && !silent.contains(member.id().address());
     }
 
     /**
      * Returns whether this node may be on the minority side of a partition, meaning that at least
-     * half of the members are not replying.
-     *
-     * @param changed the member that has just changed, which is not counted as replying
+     * half of the members are not replying. The member whose change is being handled does not count
+     * as replying.
      */
-    private boolean isInMinority(TrackedMember changed) {
-        if (silent.isEmpty() || 2 * silent.size() + 1 < members.clusterSize()) {
-            // Too few members are unresponsive to form a majority, so skip the exact count below.
-            return false;
-        }
-        return silent.size()
-                > members.live().stream()
-                        .filter(it -> it != changed && !silent.contains(it.address()))
-                        .count();
+    private boolean isInMinority() {
+        return silent.size() > replying;
     }
 
     private static boolean isSilent(TrackedMember member) {

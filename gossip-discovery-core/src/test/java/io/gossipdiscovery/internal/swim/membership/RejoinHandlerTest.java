@@ -93,6 +93,21 @@ class RejoinHandlerTest {
         assertThat(node.losses).isEmpty();
     }
 
+    @Test
+    void theMinorityReportsALossIfOnePacketBringsManyNewMembers() {
+        node.receive(A, new Rumor.Suspect(B, 1, A, NO_REPLY));
+        node.receive(B, new Rumor.Suspect(A, 1, B, NO_REPLY));
+        NodeId first = nodeId(4, 100);
+
+        node.receive(
+                first,
+                new Rumor.Alive(first, 1),
+                new Rumor.Alive(nodeId(5, 100), 1),
+                new Rumor.Alive(nodeId(6, 100), 1));
+
+        assertThat(node.losses).containsExactly(ANY_EVENTS);
+    }
+
     private long incarnation() {
         return node.member(SELF).incarnation();
     }
