@@ -22,11 +22,11 @@ import java.util.stream.IntStream;
 @Tag("slow")
 class EventSwarmTest {
     /**
-     * {@code -Dsim.events=10000} runs more of them. The seeds are fixed, because about one in 750
-     * fails in a case that is not promised, such as 1636, 1733, 2714 and 2815: the publisher is cut
-     * off when it stops, and no remaining node has its events.
+     * {@code -Dsim.events=10000} runs more of them. About one seed in 750 fails in a case that is
+     * not promised, such as 1636, 1733, 2714 and 2815: the publisher is cut off when it stops, and
+     * no remaining node has its events.
      */
-    @RandomSeeds(value = 300, fresh = 0, countProperty = "sim.events")
+    @RandomSeeds(value = 300, countProperty = "sim.events")
     void aNodeThatMissesAnEventIsTold(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         SimSetup setup =
@@ -50,7 +50,7 @@ class EventSwarmTest {
      * One node is out of touch until the others have declared it dead. They publish, and then all
      * of them restart, so that no witness of the events is left when it returns.
      */
-    @RandomSeeds(value = 100, fresh = 10, countProperty = "sim.events")
+    @RandomSeeds(value = 100, countProperty = "sim.events")
     void aNodeThatWasAwayIsToldAlthoughNoWitnessIsLeft(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int away = random.nextInt(1, 7);
@@ -100,7 +100,7 @@ class EventSwarmTest {
      * While a minority is cut off, the others publish and are replaced by nodes at new addresses,
      * as in a rollout on Kubernetes. The minority then learns of many new members at once.
      */
-    @RandomSeeds(value = 100, fresh = 10, countProperty = "sim.events")
+    @RandomSeeds(value = 100, countProperty = "sim.events")
     void aMinorityIsToldAlthoughTheMajorityWasReplaced(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int minority = random.nextInt(2, 5);

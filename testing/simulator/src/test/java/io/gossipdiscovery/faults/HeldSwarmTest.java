@@ -39,7 +39,7 @@ class HeldSwarmTest {
     private SplittableRandom random;
     private boolean isChanging = true;
 
-    @RandomSeeds(value = 4, fresh = 1, countProperty = "sim.held")
+    @RandomSeeds(value = 4, countProperty = "sim.held")
     void afterRandomFaultsAllCatalogsAreEqualAndTheLastChangeWins(long seed) {
         random = new SplittableRandom(seed);
         cluster =

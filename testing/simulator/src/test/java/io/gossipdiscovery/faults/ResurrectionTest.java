@@ -23,7 +23,7 @@ class ResurrectionTest {
     private static final Duration FORGET_AFTER = Duration.ofSeconds(20);
 
     /** {@code -Dsim.histories=100000} runs more of them. */
-    @RandomSeeds(value = 300, fresh = 20, countProperty = "sim.histories")
+    @RandomSeeds(value = 300, countProperty = "sim.histories")
     void forgottenMembersDoNotComeBack(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int nodes = random.nextInt(3, 7);

@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
 @Tag("slow")
 class SwarmTest {
     /** {@code -Dsim.swarm=10000} runs more of them. */
-    @RandomSeeds(value = 500, fresh = 20, countProperty = "sim.swarm")
+    @RandomSeeds(value = 500, countProperty = "sim.swarm")
     void afterRandomFaultsAllNodesAgree(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         SimSetup setup =

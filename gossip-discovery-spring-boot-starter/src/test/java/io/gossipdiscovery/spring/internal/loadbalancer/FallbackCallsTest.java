@@ -215,7 +215,7 @@ class FallbackCallsTest {
      */
     @Test
     void afterAnyHistoryOnlyAWithheldInstanceRulesTheFallbackOut() {
-        long seed = Long.getLong("sim.seed", new Random().nextLong());
+        long seed = Long.getLong("sim.seed", 1);
         Random random = new Random(seed);
         InstanceStatus[] statuses = InstanceStatus.values();
         Map<String, Instance> pods = new TreeMap<>();

@@ -12,9 +12,9 @@ import java.lang.annotation.Target;
 /**
  * Runs a test once for each of some random seeds. The seed is its only argument, a {@code long}.
  *
- * <p>Most seeds are the same in every build: 1, 2, 3 and so on. The last ones are new, so that many
- * builds together cover more cases. A failed test shows its seed in its name. {@code -Dsim.seed=42}
- * runs the test with that seed only.
+ * <p>The seeds are 1, 2, 3 and so on, so that the same code always gives the same result. {@code
+ * -Dsim.first-seed=5000} tries other ones. A failed test shows its seed in its name. {@code
+ * -Dsim.seed=42} runs the test with that seed only.
  */
 @Documented
 @Target(ElementType.METHOD)
@@ -24,9 +24,6 @@ import java.lang.annotation.Target;
 public @interface RandomSeeds {
     /** Number of seeds. */
     int value();
-
-    /** Number of seeds among them that are new in each build. */
-    int fresh() default 1;
 
     /** Name of a system property that overrides the number of seeds. */
     String countProperty() default "";
