@@ -42,6 +42,8 @@ class RestartAfterFailureTest {
         node.register(Nodes.instance("cart", "1"));
         Nodes.awaitListed(node, "stock", "1");
         Nodes.awaitListed(peer, "cart", "1");
+        // Questions go to the members, whose list is updated a moment after the catalog.
+        Nodes.awaitAllKnown(node, peer);
     }
 
     @Test
