@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
 @Tag("slow")
 class EventSwarmTest {
     /**
-     * {@code -Dsim.events=10000} runs more of them. About one seed in 750 fails in a case that is
-     * not promised, such as 1636, 1733, 2714 and 2815: the publisher is cut off when it stops, and
+     * {@code -Dsim.events=10000} runs more of them. Of the first 3,000 seeds, 1636, 1733, 2714 and
+     * 2815 fail in a case that the guarantee excludes: the publisher is cut off when it stops, and
      * no remaining node has its events.
      */
     @RandomSeeds(value = 300, countProperty = "sim.events")

@@ -351,7 +351,10 @@ public final class GossipAutoServiceRegistration
         }
     }
 
-    /** A hold outranks DOWN, which would let callers reach this instance through the fallback. */
+    /**
+     * Combines the readiness with the results of the checks. Once the application has started, a
+     * hold takes precedence, because callers use the fallback for an instance that is merely DOWN.
+     */
     private InstanceStatus status() {
         if (readiness != InstanceStatus.STARTING
                 && checkResults.containsValue(InstanceStatus.OUT_OF_SERVICE)) {
