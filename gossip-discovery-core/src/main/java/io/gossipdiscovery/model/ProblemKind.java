@@ -30,6 +30,9 @@ public enum ProblemKind {
      */
     SITE_IMPAIRED,
 
+    /** Two nodes cannot exchange packets by UDP, although they reach each other by TCP. */
+    UDP_BLOCKED,
+
     /** TCP between two nodes carries no data, although they reach each other by UDP. */
     TCP_BLOCKED,
 
@@ -57,6 +60,6 @@ public enum ProblemKind {
      * because each node derives them from its own catalog and the results of its calls.
      */
     public boolean isAnnounced() {
-        return compareTo(TCP_BLOCKED) >= 0;
+        return compareTo(UDP_BLOCKED) >= 0;
     }
 }

@@ -13,7 +13,7 @@ import io.gossipdiscovery.internal.report.history.History;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
-import io.gossipdiscovery.internal.swim.runtime.TcpFault;
+import io.gossipdiscovery.internal.swim.runtime.TransportFault;
 import io.gossipdiscovery.internal.transport.Counters;
 import io.gossipdiscovery.internal.transport.EncryptedTransport;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
@@ -29,7 +29,6 @@ import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.messaging.Messaging;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.Visibility;
 
 import org.jspecify.annotations.Nullable;
@@ -442,10 +441,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     }
 
     @Override
-    public void tcpFaultChanged(@Nullable TcpFault fault) {
-        services.held()
-                .announce(
-                        ProblemKind.TCP_BLOCKED, Optional.ofNullable(fault).map(decoder::describe));
+    public void transportFaultChanged(@Nullable TransportFault fault) {
+        decoder.describe(fault, services.held()::announce);
     }
 
     /**

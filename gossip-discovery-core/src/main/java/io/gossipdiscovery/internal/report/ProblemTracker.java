@@ -35,14 +35,21 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Restarts and rolling updates pass through states that look like a problem for a moment. So a
  * problem is listed only after it has lasted for 10 seconds, and stays listed until it has been
- * gone for 10 seconds. Failing calls and blocked TCP are listed at once, because finding them
- * already takes longer than that.
+ * gone for 10 seconds. Failing calls and a blocked transport are listed at once, because finding
+ * them already takes longer than that.
  *
  * <p>This class does no I/O, and has no clock or thread. Thread-safe.
  */
 public final class ProblemTracker {
 
     private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final Map<ProblemKind, String> TRANSPORT_ADVICE =
+            Map.of(
+                    ProblemKind.UDP_BLOCKED,
+                    "Changes spread slowly, and events do not arrive. Open the gossip port for UDP as well as TCP.",
+                    ProblemKind.TCP_BLOCKED,
+                    "Large events and metadata do not arrive. Check firewalls, proxies and the MTU.");
 
     private static final Comparator<Problem> WORST_FIRST =
             Comparator.comparing((Problem it) -> !it.affectsCalls())
@@ -130,7 +137,7 @@ public final class ProblemTracker {
                     it.latest = problem;
                     if (it.weightNanos >= SETTLE_NANOS
                             || key.kind == ProblemKind.CALLS_FAIL
-                            || key.kind == ProblemKind.TCP_BLOCKED) {
+                            || TRANSPORT_ADVICE.containsKey(key.kind)) {
                         it.weightNanos = SETTLE_NANOS;
                         it.isListed = true;
                     }
@@ -260,10 +267,9 @@ public final class ProblemTracker {
 
     private static Problem announced(Member member, NodeProblem problem) {
         String subject = member.id().address().toString();
-        if (problem.kind() == ProblemKind.TCP_BLOCKED) {
+        String advice = TRANSPORT_ADVICE.get(problem.kind());
+        if (advice != null) {
             // The member that reports this may be healthy. Its text names the affected node.
-            String advice =
-                    "Large events and metadata do not arrive. Check firewalls, proxies and the MTU.";
             return new Problem(problem.kind(), subject, false, problem.detail(), advice);
         }
         String summary =

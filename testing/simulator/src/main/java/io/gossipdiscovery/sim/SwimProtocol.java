@@ -11,8 +11,8 @@ import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
-import io.gossipdiscovery.internal.swim.runtime.TcpFault;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
+import io.gossipdiscovery.internal.swim.runtime.TransportFault;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Instance;
@@ -42,8 +42,10 @@ public class SwimProtocol implements Protocol {
     private final MemberDecoder decoder;
     private final Map<ProblemKind, NodeProblem> problems = new TreeMap<>();
 
-    /** Whether the protocol has reported a change of a TCP fault that is not announced yet. */
-    private boolean isTcpFaultChanged;
+    /**
+     * Whether the protocol has reported a change of a transport fault that is not announced yet.
+     */
+    private boolean isTransportFaultChanged;
 
     private List<Instance> instances = List.of();
     private List<HeldInstance> held = List.of();
@@ -67,7 +69,7 @@ public class SwimProtocol implements Protocol {
             Outbox outbox,
             SwimListener... listeners) {
         List<SwimListener> all = new ArrayList<>(List.of(listeners));
-        all.add(new TcpFaults());
+        all.add(new TransportFaults());
         encoder = new RecordEncoder(config.labels());
         decoder = new MemberDecoder(self.address(), all::forEach);
         swim = new Swim(self, config, versions, RecordCodec.HINTS, random, outbox, decoder);
@@ -113,10 +115,10 @@ public class SwimProtocol implements Protocol {
         return encoder.encode(instances, held, links, List.copyOf(problems.values()));
     }
 
-    /** Announces a TCP fault after the protocol has returned, because it is not reentrant. */
-    private void announceTcpFault(long nowNanos) {
-        if (isTcpFaultChanged) {
-            isTcpFaultChanged = false;
+    /** Announces a transport fault after the protocol has returned, because it is not reentrant. */
+    private void announceTransportFault(long nowNanos) {
+        if (isTransportFaultChanged) {
+            isTransportFaultChanged = false;
             swim.setRecords(nowNanos, records(instances, held, links));
         }
     }
@@ -129,7 +131,7 @@ public class SwimProtocol implements Protocol {
     @Override
     public void receive(long nowNanos, TransportKind transport, Address from, ByteBuffer packet) {
         swim.receive(nowNanos, transport, from, packet);
-        announceTcpFault(nowNanos);
+        announceTransportFault(nowNanos);
     }
 
     @Override
@@ -182,7 +184,7 @@ public class SwimProtocol implements Protocol {
     @Override
     public void advance(long nowNanos) {
         swim.advance(nowNanos);
-        announceTcpFault(nowNanos);
+        announceTransportFault(nowNanos);
     }
 
     @Override
@@ -230,12 +232,11 @@ public class SwimProtocol implements Protocol {
         return swim.localHealth();
     }
 
-    private final class TcpFaults implements SwimListener {
+    private final class TransportFaults implements SwimListener {
         @Override
-        public void tcpFaultChanged(@Nullable TcpFault fault) {
-            storeProblem(
-                    ProblemKind.TCP_BLOCKED, Optional.ofNullable(fault).map(decoder::describe));
-            isTcpFaultChanged = true;
+        public void transportFaultChanged(@Nullable TransportFault fault) {
+            decoder.describe(fault, SwimProtocol.this::storeProblem);
+            isTransportFaultChanged = true;
         }
     }
 }

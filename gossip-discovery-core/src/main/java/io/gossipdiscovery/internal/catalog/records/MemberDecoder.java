@@ -2,14 +2,16 @@ package io.gossipdiscovery.internal.catalog.records;
 
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.MemberMetadata;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.Listeners;
 import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
-import io.gossipdiscovery.internal.swim.runtime.TcpFault;
+import io.gossipdiscovery.internal.swim.runtime.TransportFault;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.model.ProblemKind;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -56,10 +59,25 @@ public final class MemberDecoder implements SwimListener, Listeners {
         return members;
     }
 
-    /** Returns the text of the problem that this node announces while it sees the fault. */
-    public String describe(TcpFault fault) {
-        return "%s does not receive TCP data from %s."
-                .formatted(nameOf(fault.receiver()), nameOf(fault.sender()));
+    /**
+     * Passes on the problems that this node announces for the transports, each with its text, or
+     * without one if it does not apply.
+     */
+    public void describe(
+            @Nullable TransportFault fault, BiConsumer<ProblemKind, Optional<String>> announce) {
+        announce.accept(
+                ProblemKind.UDP_BLOCKED,
+                text(fault, TransportKind.UDP, "%s and %s cannot reach each other by UDP."));
+        announce.accept(
+                ProblemKind.TCP_BLOCKED,
+                text(fault, TransportKind.TCP, "%s does not receive TCP data from %s."));
+    }
+
+    private Optional<String> text(
+            @Nullable TransportFault fault, TransportKind transport, String format) {
+        return Optional.ofNullable(fault)
+                .filter(it -> it.transport() == transport)
+                .map(it -> format.formatted(nameOf(it.receiver()), nameOf(it.sender())));
     }
 
     private String nameOf(NodeId id) {

@@ -103,7 +103,7 @@ public final class Engine {
         }
         known.stream().limit(1).forEach(old -> listener.generationChanged(old.id(), self));
         listener.isolationChanged(false);
-        listener.tcpFaultChanged(null);
+        listener.transportFaultChanged(null);
         listener.localHealthChanged(0);
         listener.reachabilityChanged(true);
     }

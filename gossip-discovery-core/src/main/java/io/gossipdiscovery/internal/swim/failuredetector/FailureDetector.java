@@ -65,7 +65,7 @@ public final class FailureDetector {
     private final ProbeOrder probeOrder;
     private final Lifelines lifelines;
     private final IndirectProbes indirectProbes;
-    private final TcpCheck tcpCheck;
+    private final TransportCheck transportCheck;
 
     public FailureDetector(SwimContext context, Membership membership, PacketSender sender) {
         this.context = context;
@@ -74,10 +74,10 @@ public final class FailureDetector {
         this.sender = sender;
         localHealth = new LocalHealth(context);
         isolation = new IsolationDetector(context, members);
-        prober = new Prober(context, membership, sender, localHealth, isolation);
+        transportCheck = new TransportCheck(context, membership, sender);
+        prober = new Prober(context, membership, sender, localHealth, isolation, transportCheck);
         probeOrder = new ProbeOrder(members, context.random());
-        tcpCheck = new TcpCheck(context, membership, sender);
-        lifelines = new Lifelines(context, members, sender, prober, tcpCheck);
+        lifelines = new Lifelines(context, members, sender, prober, transportCheck);
         indirectProbes = new IndirectProbes(context, members, sender);
     }
 
@@ -111,7 +111,7 @@ public final class FailureDetector {
                 prober.probe(member);
             }
         }
-        tcpCheck.advance();
+        transportCheck.advance();
     }
 
     public void memberChanged(MemberChange change) {
@@ -230,11 +230,11 @@ public final class FailureDetector {
             TrackedMember member = members.getLive(packet.sender());
             if (member != null && packet.transport() == TransportKind.TCP) {
                 member.contact().hasAcceptedTcp = true; // a TCP ack means that a TCP ping arrived
-                tcpCheck.handleAck(ack.sequence());
             }
             if (member != null && packet.transport() == TransportKind.UDP) {
                 measure(member, ack);
             }
+            transportCheck.handleAck(packet, ack.sequence());
             prober.handleAck(packet, ack.sequence());
             indirectProbes.handleAck(ack.sequence());
         } else if (message instanceof Message.Nack nack) {

@@ -52,7 +52,7 @@ final class Lifelines {
     private final MemberList members;
     private final PacketSender sender;
     private final Prober prober;
-    private final TcpCheck tcpCheck;
+    private final TransportCheck transportCheck;
 
     /** Maximum number of members monitored through idle TCP connections. 0 disables this. */
     private final int count;
@@ -73,12 +73,12 @@ final class Lifelines {
             MemberList members,
             PacketSender sender,
             Prober prober,
-            TcpCheck tcpCheck) {
+            TransportCheck transportCheck) {
         this.context = context;
         this.members = members;
         this.sender = sender;
         this.prober = prober;
-        this.tcpCheck = tcpCheck;
+        this.transportCheck = transportCheck;
         this.count = context.config().get(LIFELINES);
     }
 
@@ -120,7 +120,7 @@ final class Lifelines {
         }
         for (TrackedMember member : neighbours) {
             if (open.putIfAbsent(member.address(), member.id()) == null) {
-                tcpCheck.pingSent(member);
+                transportCheck.pingSent(member);
                 sender.openLifeline(member.id());
             }
         }

@@ -70,6 +70,7 @@ final class Prober {
     private final PacketSender sender;
     private final LocalHealth localHealth;
     private final IsolationDetector isolation;
+    private final TransportCheck transportCheck;
     private final Map<Long, Probe> bySequence = new HashMap<>();
     private final Map<NodeId, Probe> byTarget = new HashMap<>();
 
@@ -84,7 +85,8 @@ final class Prober {
             Membership membership,
             PacketSender sender,
             LocalHealth localHealth,
-            IsolationDetector isolation) {
+            IsolationDetector isolation,
+            TransportCheck transportCheck) {
         this.context = context;
         this.config = context.config();
         this.membership = membership;
@@ -92,6 +94,7 @@ final class Prober {
         this.sender = sender;
         this.localHealth = localHealth;
         this.isolation = isolation;
+        this.transportCheck = transportCheck;
     }
 
     /** Probes a member now, unless a probe of this member is running. */
@@ -247,6 +250,7 @@ final class Prober {
         }
         localHealth.improve();
         isolation.probeAnswered(probe.target);
+        transportCheck.probeAnswered(probe.member);
         ProbeResult result = probe.result(packet, null, context.now());
         context.listeners().notify(l -> l.probeEnded(result));
     }

@@ -41,7 +41,7 @@ public final class PacketSender {
     /**
      * The size in bytes above which a TCP packet counts as large. A network with a misconfigured
      * MTU delivers small packets but loses large ones. The recipient of a large packet is therefore
-     * recorded, so that {@code TcpCheck} can test whether such packets reach it.
+     * recorded, so that {@code TransportCheck} can test whether such packets reach it.
      */
     private static final int LARGE_TCP_BYTES = 1000;
 
@@ -180,8 +180,8 @@ public final class PacketSender {
      * addressed to that exact process, so a different process at the same address is not drawn into
      * this cluster.
      */
-    public void pingFormerMember(NodeId to) {
-        pingUnknown(TransportKind.UDP, to.address(), to.generation());
+    public void pingFormerMember(TransportKind transport, NodeId to) {
+        pingUnknown(transport, to.address(), to.generation());
     }
 
     private void pingUnknown(TransportKind transport, Address to, long generation) {

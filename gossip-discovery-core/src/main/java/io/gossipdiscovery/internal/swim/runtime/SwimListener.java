@@ -96,10 +96,10 @@ public interface SwimListener {
             Address from, Address peer, WireVersions own, WireVersions theirs) {}
 
     /**
-     * Called when this node finds that TCP to or from a member carries no data, and with null when
-     * that fault has ended.
+     * Called when this node finds that only one of UDP and TCP works between itself and a member,
+     * and with null when that fault has ended.
      */
-    default void tcpFaultChanged(@Nullable TcpFault fault) {}
+    default void transportFaultChanged(@Nullable TransportFault fault) {}
 
     /** This node started to compare what it knows about the members with another node. */
     default void syncStarted() {}

@@ -38,10 +38,7 @@ public final class Joiner {
      */
     private static final int MEMBERS_PER_INTERVAL = 32;
 
-    /**
-     * While this node has no peers, one in this many join attempts uses TCP, in case UDP is
-     * blocked.
-     */
+    /** One in this many rounds uses TCP, in case UDP is blocked. */
     private static final int ROUNDS_PER_TCP_ROUND = 3;
 
     private static final int INITIAL_ROUNDS = 10;
@@ -127,21 +124,16 @@ public final class Joiner {
         // other nodes may be starting at the same time.
         boolean isInitial = rounds <= INITIAL_ROUNDS;
         int count = isInitial ? MAX_ADDRESSES_PER_ROUND : 1;
-        if (hasPeers) {
-            boolean useSeeds = isInitial || rounds % 2 == 0 && !missingSeeds.isEmpty();
-            if (useSeeds) {
-                ping(TransportKind.UDP, pick(missingSeeds, count));
-            } else {
-                pick(dead, count).forEach(this::pingDead);
-            }
-        } else {
-            boolean isTcpRound = rounds % ROUNDS_PER_TCP_ROUND == 0;
-            ping(
-                    isTcpRound ? TransportKind.TCP : TransportKind.UDP,
-                    pick(seeds, MAX_ADDRESSES_PER_ROUND));
+        TransportKind transport =
+                rounds % ROUNDS_PER_TCP_ROUND == 0 ? TransportKind.TCP : TransportKind.UDP;
+        if (!hasPeers) {
+            ping(transport, pick(seeds, MAX_ADDRESSES_PER_ROUND));
             dead.removeIf(member -> seeds.contains(member.address()));
-            pick(dead, count).forEach(this::pingDead);
+        } else if (isInitial || rounds % 2 == 0 && !missingSeeds.isEmpty()) {
+            ping(transport, pick(missingSeeds, count));
+            return;
         }
+        pick(dead, count).forEach(it -> pingDead(transport, it));
     }
 
     private long pauseNanos() {
@@ -157,11 +149,11 @@ public final class Joiner {
         }
     }
 
-    private void pingDead(NodeId member) {
+    private void pingDead(TransportKind transport, NodeId member) {
         if (members.former().mayBeReused(member.address())) {
-            sender.pingFormerMember(member);
+            sender.pingFormerMember(transport, member);
         } else {
-            sender.pingAddress(TransportKind.UDP, member.address());
+            sender.pingAddress(transport, member.address());
         }
     }
 

@@ -86,7 +86,11 @@ final class MetadataFetcher {
                     wanted.about().address(),
                     new Request(wanted.about(), wanted.version(), context.now()));
         }
-        TransportKind transport = owners.size() <= maxByUdp ? TransportKind.UDP : TransportKind.TCP;
+        // A packet by TCP is answered in the same way, because UDP may be blocked.
+        TransportKind transport =
+                isUdpOnly || owners.size() <= maxByUdp && packet.transport() == TransportKind.UDP
+                        ? TransportKind.UDP
+                        : TransportKind.TCP;
         sender.send(transport, packet.sender(), new Message.MetadataRequest(owners, bases(owners)));
     }
 

@@ -109,7 +109,7 @@ public final class Sync {
             catchUp.start();
         }
         if ((isAlone || !join.isGrowing()) && pauseIsOver(0)) {
-            start(node);
+            start(packet);
         }
     }
 
@@ -134,18 +134,17 @@ public final class Sync {
      */
     public void handle(Packet packet) {
         Message message = packet.message();
-        NodeId from = packet.sender();
         if (members.rejoinHandler().takeSyncRequest()) {
-            syncBeforeRefuting(from);
+            syncBeforeRefuting(packet);
         } else if (message instanceof Message.Ack ack && ack.viewHash() == members.viewHash()) {
             members.rejoinHandler().viewConfirmed();
         }
         if (message instanceof Message.Ping ping) {
-            compareViews(from, ping.viewHash());
+            compareViews(packet, ping.viewHash());
         } else if (message instanceof Message.Ack ack) {
-            compareViews(from, ack.viewHash());
+            compareViews(packet, ack.viewHash());
         } else if (message instanceof Message.Pull pull) {
-            compareViews(from, pull.viewHash());
+            compareViews(packet, pull.viewHash());
         } else if (message instanceof Message.SyncRequest request) {
             responder.handleRequest(packet, request);
         } else if (message instanceof Message.SyncReply reply) {
@@ -162,17 +161,18 @@ public final class Sync {
      * <p>The peer does not answer a sync request if both lists are already equal. To detect that
      * case, this node also sends a ping, whose reply contains the hash of the peer's list.
      */
-    private void syncBeforeRefuting(NodeId node) {
+    private void syncBeforeRefuting(Packet packet) {
         attempts = 0;
-        start(node);
-        TrackedMember member = members.getLive(node);
+        start(packet);
+        TrackedMember member = members.getLive(packet.sender());
         if (member != null) {
             sender.pingWithoutProbe(member, false);
         }
     }
 
     /** Compares a peer's member list hash with this node's, and starts a sync if needed. */
-    private void compareViews(NodeId node, long viewHash) {
+    private void compareViews(Packet packet, long viewHash) {
+        NodeId node = packet.sender();
         gossiper.peerHashReceived(viewHash);
         if (members.getLive(node) == null) {
             return;
@@ -194,13 +194,13 @@ public final class Sync {
             attempts = 0;
         }
         if (mustCatchUp) {
-            start(node);
+            start(packet);
         } else if (!join.isGrowing()) {
-            startOrCompareLater(node);
+            startOrCompareLater(packet);
         }
     }
 
-    private void startOrCompareLater(NodeId node) {
+    private void startOrCompareLater(Packet packet) {
         long busyNanos = context.timers().busyNanos(); // extra gossip delay under load
         boolean isQuiet =
                 context.now() - membership.lastChangeNanos()
@@ -210,9 +210,9 @@ public final class Sync {
                         >= MAX_INTERVALS_WITHOUT_MATCH * (config.nanos(SYNC_INTERVAL) + busyNanos);
         if ((isQuiet || isOverdue) && pauseIsOver(fruitlessSyncs)) {
             fruitlessSyncs = Math.min(fruitlessSyncs + 1, MAX_BACKOFF);
-            start(node);
+            start(packet);
         } else if (!compareAgain.isSet()) {
-            scheduleComparison(node);
+            scheduleComparison(packet.sender());
         }
     }
 
@@ -240,7 +240,8 @@ public final class Sync {
         return context.now() - startedNanos >= config.nanos(SYNC_INTERVAL) << backoff;
     }
 
-    private void start(NodeId node) {
+    /** Starts a sync with the sender of a packet. */
+    private void start(Packet cause) {
         if (membership.localMember().isLeaving()) {
             return;
         }
@@ -248,7 +249,14 @@ public final class Sync {
         startedNanos = context.now() + context.random().nextLong(config.nanos(SYNC_INTERVAL) / 4);
 
         context.listeners().notify(l -> l.syncStarted());
-        SyncExchange.Path path = SyncExchange.Path.ofAttempt(attempts++);
+        // Pings use TCP mostly after UDP has failed, so a packet by TCP suggests that it is
+        // blocked.
+        SyncExchange.Path path =
+                cause.transport() == TransportKind.TCP
+                        ? SyncExchange.Path.TCP_ONLY
+                        : SyncExchange.Path.ofAttempt(attempts);
+        attempts++;
+        NodeId node = cause.sender();
         TransportKind transport =
                 path == SyncExchange.Path.TCP_ONLY ? TransportKind.TCP : TransportKind.UDP;
         exchange = new SyncExchange(context, members, sender, node, path);

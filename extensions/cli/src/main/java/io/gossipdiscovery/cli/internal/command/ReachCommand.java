@@ -81,7 +81,8 @@ final class ReachCommand extends ClusterCommand {
         view.live().stream()
                 .filter(node -> !received.containsKey(node))
                 .forEach(node -> text.add("Not checked, because it does not answer: " + node));
-        view.problems(ProblemKind.TCP_BLOCKED::equals).forEach(it -> text.add(it.text()));
+        view.problems(it -> it == ProblemKind.UDP_BLOCKED || it == ProblemKind.TCP_BLOCKED)
+                .forEach(it -> text.add(it.text()));
         boolean isYes = text.isEmpty();
         if (isYes) {
             text.add(

@@ -268,6 +268,7 @@ export type ProblemKind =
     | 'FALLBACK'
     | 'LAST_RESORT'
     | 'SITE_IMPAIRED'
+    | 'UDP_BLOCKED'
     | 'TCP_BLOCKED'
     | 'BRIDGE_SELF_PRESERVATION'
     | 'BRIDGE_FULL'
