@@ -23,8 +23,7 @@ public enum Holding {
     ELSEWHERE,
 
     /**
-     * The process has missed its heartbeats, but its lease has not expired. It still gets calls,
-     * unless its port refuses connections.
+     * The process has missed its heartbeats, but its lease has not expired. It still gets calls.
      */
     OVERDUE,
 

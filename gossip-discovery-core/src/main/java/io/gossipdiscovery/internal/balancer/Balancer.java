@@ -210,6 +210,16 @@ public final class Balancer<T> {
         return recentCalls;
     }
 
+    /**
+     * Returns whether a call to an instance has succeeded since the given time. This method does
+     * not wait for a concurrent pick.
+     */
+    public boolean hasSucceededSince(Target target, long nanos) {
+        InstanceRecord record = instances.listed.get(target);
+        Long succeededNanos = record == null ? null : record.succeededNanos;
+        return succeededNanos != null && succeededNanos - nanos >= 0;
+    }
+
     /** Removes the events that are worth logging, and passes them on, oldest first. */
     public void takeEvents(Consumer<BalancerEvent> consumer) {
         for (var it = reporter.events.poll(); it != null; it = reporter.events.poll()) {

@@ -54,6 +54,9 @@ final class InstanceRecord {
     /** When the instance has last answered a call; null if it never has. */
     @Nullable Long answeredNanos;
 
+    /** When a call has last succeeded; null if none has. Any thread may read it. */
+    volatile @Nullable Long succeededNanos;
+
     /**
      * Whether the instance has been removed from the {@link Balancer}'s list. Calls that finish
      * afterwards do not update this record.
@@ -95,6 +98,7 @@ final class InstanceRecord {
         detector.add(isSuccess, isSlow, nowNanos);
         limiter.end(call, outcome, nowNanos);
         if (isSuccess) {
+            succeededNanos = nowNanos;
             group.addSuccess(duration, nowNanos);
         }
         if (outcome != Outcome.ABANDONED) {

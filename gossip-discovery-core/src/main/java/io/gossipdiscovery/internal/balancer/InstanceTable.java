@@ -37,6 +37,9 @@ final class InstanceTable<T> {
 
     final EjectionTracker ejections;
 
+    /** A copy of the candidates' records, for readers without the lock. */
+    volatile Map<Target, InstanceRecord> listed = Map.of();
+
     private final Function<T, Target> targetOf;
     private final DoubleSupplier random;
     private final Map<Target, InstanceRecord> records = new LinkedHashMap<>();
@@ -74,6 +77,7 @@ final class InstanceTable<T> {
             members.add(member);
             membersByInstance.put(candidate.instance(), member);
         }
+        listed = new HashMap<>(records);
         for (InstanceRecord gone : before.values()) {
             gone.isGone = true;
             gone.detector.addToGroup(-1);

@@ -9,6 +9,7 @@ import io.gossipdiscovery.internal.catalog.CheckedPorts.Verdict;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.SiteLink;
 
@@ -155,11 +156,22 @@ public final class CatalogKeeper {
     }
 
     private Set<String> endStopped(long nowNanos) {
-        long elapsedNanos = nowNanos - advancedNanos;
+        long lastNanos = advancedNanos;
         advancedNanos = nowNanos;
         return unconfirmed.isEmpty()
                 ? Set.of()
-                : unconfirmed.endStopped(ports.closed(nowNanos), peers() > 0 ? elapsedNanos : 0);
+                : unconfirmed.endStopped(
+                        ports.closed(nowNanos),
+                        it -> isAlive(it, lastNanos),
+                        peers() > 0 ? nowNanos - lastNanos : 0);
+    }
+
+    private boolean isAlive(Instance it, long sinceNanos) {
+        Target target = Target.of(it);
+        return it.canBeProbed() && !ports.isFailing(target)
+                || checks.balancers().stream()
+                        .anyMatch(
+                                source -> source.balancer().hasSucceededSince(target, sinceNanos));
     }
 
     private void publish(Set<String> changed) {
@@ -199,8 +211,7 @@ public final class CatalogKeeper {
      * Returns whether an instance could get calls, although its member cannot confirm that it runs.
      */
     private static boolean isInDoubt(Announcement it, Map<String, SiteLink.State> sites) {
-        InstanceState state = Router.stateOf(it, true, isLinked(it, sites), Verdict.UNKNOWN);
-        return state.mayHaveStopped() || state == InstanceState.OVERDUE;
+        return Router.stateOf(it, true, isLinked(it, sites), Verdict.UNKNOWN).mayHaveStopped();
     }
 
     private static boolean isLinked(Announcement it, Map<String, SiteLink.State> sites) {

@@ -58,6 +58,9 @@ final class CheckedPorts {
         /** The latest result that says something about the port. */
         Result last = Result.LOCAL_ERROR;
 
+        /** Whether the latest check has failed, or could not be made. */
+        boolean isFailing;
+
         boolean isFresh;
         int silences;
 
@@ -125,6 +128,11 @@ final class CheckedPorts {
         return port == null ? Verdict.UNKNOWN : port.verdict();
     }
 
+    boolean isFailing(Target target) {
+        Port port = ports.get(target);
+        return port != null && port.isFailing;
+    }
+
     /** Returns the services for whose ports the verdict has changed since the last call. */
     Set<String> takeChanges() {
         Set<String> services = new HashSet<>();
@@ -148,6 +156,7 @@ final class CheckedPorts {
             return false;
         }
         port.isFresh = isFresh;
+        port.isFailing = result != Result.ACCEPTED && result != Result.STALLED;
         boolean isRepeated = result == port.last;
         if (result == Result.LOCAL_ERROR || isRepeated && result == Result.ACCEPTED) {
             return false;

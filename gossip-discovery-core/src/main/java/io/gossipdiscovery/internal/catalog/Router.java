@@ -145,10 +145,7 @@ public final class Router {
         if (status != InstanceStatus.UP && status != InstanceStatus.DRAINING) {
             return InstanceState.valueOf(status.name());
         }
-        // A timeout does not count against an overdue client, because the fault that stops its
-        // heartbeats may also stop the checks.
-        boolean isOverdue = isAnnounced && it.is(Holding.OVERDUE);
-        if (port == Verdict.REFUSED || port == Verdict.SILENT && !isOverdue) {
+        if (port == Verdict.REFUSED || port == Verdict.SILENT) {
             return UNREACHABLE;
         }
         if (it.instance.site().isPresent() && !(isAnnounced && isLinked)) {
@@ -166,7 +163,7 @@ public final class Router {
         if (it.isFlapping) {
             return FLAPPING;
         }
-        return isOverdue ? OVERDUE : UP;
+        return it.is(Holding.OVERDUE) ? OVERDUE : UP;
     }
 
     /**

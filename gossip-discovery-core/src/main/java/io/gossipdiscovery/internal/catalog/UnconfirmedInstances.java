@@ -36,18 +36,22 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>Its port is closed, see {@link CheckedPorts}.
  *   <li>A live member announces another instance at its address.
- *   <li>{@link #EXPIRY} has passed, and either its port must not be checked, or it is an import
- *       that a working link no longer has.
+ *   <li>It has shown no sign of life for {@link #EXPIRY}: its checks have failed or could not be
+ *       made, and no call to it has succeeded.
+ *   <li>It is an import that a working link still lacks after {@link #TAKEOVER}.
  * </ul>
  *
  * <p>Not thread-safe.
  */
 public final class UnconfirmedInstances {
     /**
-     * How long an instance stays that no check can end. The time runs only while this node has
+     * How long an instance stays without a sign of life. The time runs only while this node has
      * peers, so that a node that is cut off keeps everything.
      */
-    public static final Duration EXPIRY = Duration.ofMinutes(3);
+    public static final Duration EXPIRY = Duration.ofMinutes(10);
+
+    /** How long another link node has to take over an import. It runs like {@link #EXPIRY}. */
+    public static final Duration TAKEOVER = Duration.ofMinutes(3);
 
     /**
      * The maximum size of the table. While it is full, further instances are gone at once. Held
@@ -73,11 +77,21 @@ public final class UnconfirmedInstances {
     private long connectedNanos;
 
     /**
-     * An instance that nobody announces any more.
-     *
-     * @param sinceNanos when it entered the table, by {@link #connectedNanos}
+     * An instance that nobody announces any more. Its times are those of {@link #connectedNanos}.
      */
-    private record Row(Announcement last, Target target, long sinceNanos) {}
+    private static final class Row {
+        final Announcement last;
+        final Target target;
+        final long addedNanos;
+        long aliveNanos;
+
+        Row(Announcement last, long nowNanos) {
+            this.last = last;
+            this.target = Target.of(last.instance);
+            this.addedNanos = nowNanos;
+            this.aliveNanos = nowNanos;
+        }
+    }
 
     UnconfirmedInstances(Announcements announcements, SiteLinks links) {
         this.announcements = announcements;
@@ -87,7 +101,7 @@ public final class UnconfirmedInstances {
     /** Returns the last announcements of the unconfirmed instances of a service, oldest first. */
     List<Announcement> of(String service) {
         List<Row> ofService = rows.get(service);
-        return ofService == null ? List.of() : ofService.stream().map(Row::last).toList();
+        return ofService == null ? List.of() : ofService.stream().map(it -> it.last).toList();
     }
 
     boolean isEmpty() {
@@ -131,13 +145,13 @@ public final class UnconfirmedInstances {
         size -= next.size();
         if (!now.copies().isEmpty()) {
             noteArrivals(
-                    Stream.concat(before.stream(), next.stream().map(Row::last)), now.listed());
+                    Stream.concat(before.stream(), next.stream().map(it -> it.last)), now.listed());
         }
         next.removeIf(it -> !isUnconfirmed(it.last, now));
         for (Announcement it : ListChange.between(before, now.listed()).before()) {
             int limit = it.held == null ? MAX_ROWS : MAX_ROWS / 2;
             if (isUnconfirmed(it, now) && size + next.size() < limit) {
-                next.add(new Row(it, Target.of(it.instance), connectedNanos));
+                next.add(new Row(it, connectedNanos));
                 hasNewRows = true;
             }
         }
@@ -164,8 +178,10 @@ public final class UnconfirmedInstances {
             // its address, the instance has ended.
             boolean isKnown =
                     member != null && (member.isVisible() || member.status() == MemberStatus.LEFT);
+            // One that is out of service gets no calls, but it still rules out a fallback.
+            InstanceStatus status = last.instance.status();
             return !isKnown
-                    && last.instance.status() == InstanceStatus.UP
+                    && (status == InstanceStatus.UP || status == InstanceStatus.OUT_OF_SERVICE)
                     && last.instance.port() != 0;
         }
         boolean hasHolder = member != null && member.isVisible() && member.id().equals(last.node);
@@ -199,23 +215,29 @@ public final class UnconfirmedInstances {
     /**
      * Ends the instances that have expired or whose port is closed, and returns their services.
      *
+     * @param isAlive whether an instance has shown a sign of life since the last call
      * @param connectedNanos for how long this node has had peers since the last call
      */
-    Set<String> endStopped(Set<Target> closed, long connectedNanos) {
+    Set<String> endStopped(Set<Target> closed, Predicate<Instance> isAlive, long connectedNanos) {
         this.connectedNanos += connectedNanos;
         return endIf(
-                row ->
-                        closed.contains(row.target) && row.last.instance.canBeProbed()
-                                || hasExpired(row));
+                row -> {
+                    if (isAlive.test(row.last.instance)) {
+                        row.aliveNanos = this.connectedNanos;
+                    }
+                    return closed.contains(row.target) && row.last.instance.canBeProbed()
+                            || hasExpired(row);
+                });
     }
 
     private boolean hasExpired(Row row) {
-        Instance instance = row.last.instance;
-        return connectedNanos - row.sinceNanos >= EXPIRY.toNanos()
-                && (!instance.canBeProbed()
-                        || instance.site()
+        return connectedNanos - row.aliveNanos >= EXPIRY.toNanos()
+                || connectedNanos - row.addedNanos >= TAKEOVER.toNanos()
+                        && row.last
+                                .instance
+                                .site()
                                 .filter(it -> links.isTakenOver(row.last.node, it))
-                                .isPresent());
+                                .isPresent();
     }
 
     private Set<String> endIf(Predicate<Row> hasEnded) {

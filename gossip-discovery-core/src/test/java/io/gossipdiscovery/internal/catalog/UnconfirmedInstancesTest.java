@@ -5,16 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.SiteLink;
+import io.gossipdiscovery.routing.Candidate;
+import io.gossipdiscovery.routing.Priority;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +45,8 @@ class UnconfirmedInstancesTest {
     private long now = Long.MAX_VALUE - 5;
     private int checks;
     private final Balancer<String> balancer =
-            new Balancer<>(it -> new Target(it, 1), () -> 0, Balancer.DEFAULT_EJECTION_TIME, true);
+            new Balancer<>(
+                    it -> new Target(it, 8080), () -> 0, Balancer.DEFAULT_EJECTION_TIME, true);
     private boolean isCalling = true;
 
     UnconfirmedInstancesTest() {
@@ -381,22 +386,86 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void anOverdueClientLosesItsCallsOnlyIfItsPortRefuses() {
-        isCalling = false;
+    void anOverdueClientIsNotCheckedAndKeepsItsCalls() {
         addPeer();
-        setPorts(Result.REFUSED, 2);
-        setPorts(Result.NO_REPLY, 3);
-
+        setPorts(Result.REFUSED, 2, 3, 4);
         hold(1, 1, Holding.OVERDUE, instances(2, 4));
         pass(A_WHILE);
+
+        assertThat(called()).containsExactly("2", "3", "4");
+        assertThat(checks).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NO_REPLY, true", "NO_REPLY, false", "LOCAL_ERROR, true", "LOCAL_ERROR, false"})
+    void instancesThatFailTogetherExpire(Result failure, boolean isCalled) {
+        isCalling = isCalled;
+        addPeer();
+        setPorts(failure, 2, 3, 4, 5, 6, 7, 8);
+        lose(2, 3, 4, 5, 6, 7, 8);
+
+        pass(UnconfirmedInstances.EXPIRY.minus(A_WHILE));
+        assertThat(called()).hasSize(7);
+
+        pass(A_WHILE);
+        assertThat(keeper.catalog().services()).isEmpty();
+        assertThat(keeper.waitNanos()).isEmpty();
+    }
+
+    @Test
+    void aCheckThatSucceedsStartsTheTimeAgain() {
+        addPeer();
+        lose(2, 3, 4);
+        for (int round = 0; round < 3; round++) {
+            setPorts(Result.LOCAL_ERROR, 2, 3, 4);
+            pass(UnconfirmedInstances.EXPIRY.minus(A_WHILE));
+            setPorts(Result.ACCEPTED, 2);
+            pass(A_MOMENT);
+        }
+
+        assertThat(called()).containsExactly("2");
+    }
+
+    @Test
+    void anInstanceThatCannotBeCheckedStaysWhileCallsToItSucceed() {
+        addPeer();
+        setPorts(Result.LOCAL_ERROR, 2, 3);
+        lose(2, 3);
+        balancer.update(
+                Stream.of("10.9.0.2", "10.9.0.3")
+                        .map(it -> Candidate.of(it, Priority.LAST_RESORT))
+                        .toList(),
+                now);
+
+        for (int minute = 0; minute < 30; minute++) {
+            balancer.start("10.9.0.2", now).end(Outcome.SUCCESS, now);
+            balancer.start("10.9.0.3", now).end(Outcome.ERROR, now); // as a proxy reports it
+            pass(Duration.ofMinutes(1));
+        }
+        assertThat(called()).containsExactly("2");
+
+        pass(UnconfirmedInstances.EXPIRY);
+        assertThat(called()).isEmpty();
+    }
+
+    @Test
+    void anInstanceStaysOutOfServiceUntilItsPortIsClosed() {
+        addPeer();
+        List<Instance> own = List.of(instance(2).withStatus(InstanceStatus.OUT_OF_SERVICE));
+        for (MemberStatus status : List.of(MemberStatus.ALIVE, MemberStatus.DEAD)) {
+            members.put(2, member(2, status, own));
+            update();
+        }
+
+        pass(Duration.ofHours(1));
         assertThat(keeper.catalog().all("orders"))
                 .extracting(CatalogEntry::state)
-                .containsExactly(
-                        InstanceState.UNREACHABLE, InstanceState.OVERDUE, InstanceState.OVERDUE);
-        assertThat(called()).containsExactly("3", "4");
+                .containsExactly(InstanceState.OUT_OF_SERVICE);
+        assertThat(called()).isEmpty();
 
-        hold(1, 1, Holding.ELSEWHERE, instances(2, 4));
-        assertThat(called()).containsExactly("2", "3", "4");
+        setPorts(Result.REFUSED, 2);
+        pass(A_MOMENT);
+        assertThat(keeper.catalog().services()).isEmpty();
     }
 
     @Test
@@ -433,7 +502,7 @@ class UnconfirmedInstancesTest {
         stop(10);
 
         hold(11, 1, Holding.ELSEWHERE, List.of(), Sites.link(site, state));
-        pass(UnconfirmedInstances.EXPIRY.plus(STEP));
+        pass(UnconfirmedInstances.TAKEOVER.plus(STEP));
 
         assertThat(keeper.catalog().all("orders--us")).hasSize(left);
     }

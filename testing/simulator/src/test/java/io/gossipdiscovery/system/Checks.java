@@ -57,6 +57,9 @@ final class Checks {
     /** Half of the connections without a login after which MariaDB blocks a host. */
     private static final int HARMLESS_CHECKS = 50;
 
+    private static final Set<ProblemKind> BLOCKED =
+            Set.of(ProblemKind.UDP_BLOCKED, ProblemKind.TCP_BLOCKED);
+
     private static final Scope[] DISCOVERY = {Scope.GOSSIP, Scope.BRIDGES, Scope.LINKS};
 
     private final World world;
@@ -69,6 +72,9 @@ final class Checks {
     private final Map<SimBridge, Set<EurekaClient>> listedBefore = new HashMap<>();
 
     private boolean hasControl = true;
+
+    /** When the views were last equal, or there was a known reason why they were not. */
+    private Duration explainedAt = Duration.ZERO;
 
     /** When a process was last killed, or an operator last took something away. */
     Duration disturbedAt = ALL_CLEAR.negated();
@@ -86,10 +92,10 @@ final class Checks {
         /** Since when each candidate has been one for which nobody vouches. */
         Map<Program, Duration> doubtedSince = Map.of();
 
-        /**
-         * For how many seconds with peers nobody has announced each instance that forbids checks.
-         */
-        Map<Program, Long> uncheckedSeconds = Map.of();
+        /** For how many seconds with peers each unconfirmed instance has shown no sign of life. */
+        Map<Program, Long> lifelessSeconds = new HashMap<>();
+
+        List<Program> outOfService = List.of();
 
         Observed(Duration now) {
             succeededAt = now;
@@ -120,7 +126,7 @@ final class Checks {
             }
         }
         servingBridges().forEach(this::checkListing);
-        servingBridges().forEach(this::checkKilledClients);
+        checkHalfNetwork();
         List<String> called = home.callers.stream().flatMap(it -> it.services().stream()).toList();
         for (NodeProcess process : home.processes) {
             if (process.isRunning()) {
@@ -147,24 +153,45 @@ final class Checks {
         }
     }
 
-    /** Unlike Eureka, a bridge stops listing a killed client even during self-preservation. */
-    private void checkKilledClients(SimBridge bridge) {
-        for (EurekaClient client : vanishedClients()) {
-            Program program = client.program;
-            Duration endedAt = Objects.requireNonNull(program.endedAt);
-            if (program.port == Result.REFUSED
-                    && program.instance.canBeProbed()
-                    && hasPassed(
-                            EurekaClient.LEASE.plus(REMOVAL),
-                            Collections.max(List.of(endedAt, bridge.startedAt)))
-                    && faults.isCalm(world.since(endedAt).plus(ALL_CLEAR), DISCOVERY)
-                    && servingBridges()
-                            .allMatch(
-                                    it -> hasPassed(EurekaClient.LEASE.plus(REMOVAL), it.startedAt))
-                    && bridge.lists(program)) {
-                throw world.violation("%s was killed, but %s".formatted(program, bridge));
+    /** If only one protocol is blocked, the views converge or some node says why they do not. */
+    private void checkHalfNetwork() {
+        if (!faults.blocksOnlyOneProtocol()
+                || world.cluster.converged()
+                || world.sites.values().stream()
+                        .flatMap(it -> it.alive().stream())
+                        .flatMap(it -> it.members().stream().limit(1))
+                        .flatMap(it -> it.problems().stream())
+                        .anyMatch(it -> BLOCKED.contains(it.kind()))) {
+            explainedAt = world.now();
+        } else if (hasPassed(RECOVERY, explainedAt)) {
+            throw world.violation("Rule 2: the views differ, but no node reports a problem");
+        }
+    }
+
+    /** Checks that no node has an instance any more whose machine was switched off. */
+    void checkForgotten(List<Program> ended) {
+        for (NodeProcess process : home.alive()) {
+            List<Program> listed = programsOf(process.catalog().all(SimSite.ORDERS));
+            if (!Collections.disjoint(listed, ended)) {
+                throw world.violation("%s still lists %s".formatted(process, listed));
             }
         }
+    }
+
+    /** A fallback depends on the catalog to know of each instance that is out of service. */
+    private void checkRestrictions(SimCaller caller, String service, Observed seen) {
+        List<Program> listed =
+                programsOf(
+                        caller.process.catalog().all(service).stream()
+                                .filter(it -> it.state() == InstanceState.OUT_OF_SERVICE)
+                                .toList());
+        for (Program it : seen.outOfService) {
+            if (it.isRunning() && !it.isStopping && !listed.contains(it)) {
+                throw world.violation(
+                        "%s has forgotten that %s is out of service".formatted(caller.process, it));
+            }
+        }
+        seen.outOfService = listed;
     }
 
     private void call(SimCaller caller, String service, List<Problem> problems) {
@@ -185,10 +212,12 @@ final class Checks {
         checkExpiry(caller, route, seen);
         checkRemovals(caller, route, seen);
         checkLoad(caller, route, seen);
+        checkRestrictions(caller, service, seen);
 
         Optional<Program> reached = caller.call(service);
         if (reached.filter(it -> world.serves(caller.process.host, it)).isPresent()) {
             seen.succeededAt = world.now();
+            seen.lifelessSeconds.remove(reached.get());
             return;
         }
         if (hasControl
@@ -217,9 +246,7 @@ final class Checks {
         }
     }
 
-    /**
-     * The first exemption: an address is reused between two checks, so that none found it closed.
-     */
+    /** An exemption: an address is reused between two checks, so that none found it closed. */
     private boolean isExempt(String observer, CatalogEntry entry) {
         return isExempt(observer, world.program(entry.instance().host()));
     }
@@ -228,9 +255,7 @@ final class Checks {
         return program.reusedAt != null && !program.seenClosedBy.contains(observer);
     }
 
-    /**
-     * The stated exception from rule 1: an instance that forbids checks expires, and not earlier.
-     */
+    /** The stated exception from rule 1: an instance without a sign of life expires. */
     private void checkExpiry(SimCaller caller, Route route, Observed seen) {
         boolean hasPeers =
                 caller.process.members().stream()
@@ -240,14 +265,17 @@ final class Checks {
         Map<Program, Long> seconds = new HashMap<>();
         for (Candidate<CatalogEntry> candidate : route.candidates()) {
             CatalogEntry entry = candidate.instance();
-            if (!entry.isAnnounced() && !entry.instance().canBeProbed()) {
-                Program program = world.program(entry.instance().host());
+            Program program = world.program(entry.instance().host());
+            if (!entry.isAnnounced()
+                    && (!entry.instance().canBeProbed()
+                            || world.connect(caller.process.host, program.host())
+                                    != Result.ACCEPTED)) {
                 seconds.put(
                         program,
-                        seen.uncheckedSeconds.getOrDefault(program, 0L) + (hasPeers ? 1 : 0));
+                        seen.lifelessSeconds.getOrDefault(program, 0L) + (hasPeers ? 1 : 0));
             }
         }
-        seen.uncheckedSeconds = seconds;
+        seen.lifelessSeconds = seconds;
         if (seconds.values().stream().anyMatch(it -> it > limit + REMOVAL.toSeconds())) {
             throw world.violation(
                     "%s has not let these expire: %s".formatted(caller.process, seconds));
@@ -277,8 +305,7 @@ final class Checks {
         for (Candidate<CatalogEntry> candidate : route.candidates()) {
             CatalogEntry entry = candidate.instance();
             Program program = world.program(entry.instance().host());
-            if (entry.state().mayHaveStopped()
-                    || entry.state() == InstanceState.OVERDUE && program.port == Result.REFUSED) {
+            if (entry.state().mayHaveStopped()) {
                 doubted.put(program, seen.doubtedSince.getOrDefault(program, world.now()));
             }
             if (program.endedAt != null
@@ -359,7 +386,7 @@ final class Checks {
             running.stream().filter(it -> bridge.lists(it.program)).forEach(before::add);
         }
         for (EurekaClient client : running) {
-            if (!eurekaLists(client, bridge) || looksStopped(client, bridge)) {
+            if (!eurekaLists(client, bridge)) {
                 before.remove(client);
             } else if (before.contains(client) && !bridge.lists(client.program)) {
                 throw world.violation(
@@ -370,16 +397,6 @@ final class Checks {
                                         bridge.process.catalog().all(client.program.service())));
             }
         }
-    }
-
-    /**
-     * The second exemption: a client sends no heartbeats, and a firewall rejects the bridge's check
-     * of its port. That is exactly what the bridge sees of a client that has stopped.
-     */
-    private static boolean looksStopped(EurekaClient client, SimBridge bridge) {
-        Duration rejectedAt = bridge.process.rejectedAt.get(client.program.host());
-        return rejectedAt != null
-                && rejectedAt.compareTo(client.heardAt.getOrDefault(bridge, Duration.ZERO)) >= 0;
     }
 
     /** Returns whether a Eureka server that a caller might ask has evicted a running client. */

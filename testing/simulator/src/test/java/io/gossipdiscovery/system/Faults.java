@@ -38,6 +38,15 @@ final class Faults {
      */
     private record Fault(Scope scope, String text, Runnable gossip, Runnable repair) {}
 
+    /** The loss of one protocol on some links, each given as the indexes of sender and receiver. */
+    private record BlockedLinks(SimNetwork network, TransportKind transport, List<int[]> links)
+            implements Runnable {
+        @Override
+        public void run() {
+            links.forEach(it -> network.block(transport, it[0], it[1]));
+        }
+    }
+
     private final World world;
     private final SimSite home;
     private final List<Fault> active = new ArrayList<>();
@@ -51,6 +60,10 @@ final class Faults {
 
     boolean isActive(Scope scope) {
         return active.stream().anyMatch(it -> it.scope == scope);
+    }
+
+    boolean blocksOnlyOneProtocol() {
+        return active.size() == 1 && active.get(0).gossip instanceof BlockedLinks;
     }
 
     /** Returns whether a fault of this scope has been active for all of the given time. */
@@ -80,7 +93,12 @@ final class Faults {
         List<Supplier<Fault>> kinds =
                 new ArrayList<>(List.of(this::gossip, this::gossip, this::dns, this::errors));
         if (!running(home.bridges.stream().map(it -> it.process)).isEmpty()) {
-            kinds.addAll(List.of(this::heartbeats, this::clientPorts, this::bridgesDown));
+            kinds.addAll(
+                    List.of(
+                            this::heartbeats,
+                            this::clientPorts,
+                            this::bothWays,
+                            this::bridgesDown));
         }
         if (!home.linked.isEmpty()) {
             kinds.addAll(
@@ -123,7 +141,7 @@ final class Faults {
                         : world.some(site.alive());
         int[] nodes = indexesOf(side);
         SimNetwork network = world.cluster.network();
-        return switch (world.random.nextInt(7)) {
+        return switch (world.random.nextInt(8)) {
             case 0 -> onGossip("no gossip reaches " + side, () -> network.deafen(nodes));
             case 1 -> onGossip("no gossip leaves " + side, () -> network.mute(nodes));
             case 2 -> onGossip(side + " have another key", () -> network.changeKey(nodes));
@@ -135,20 +153,34 @@ final class Faults {
                     onGossip(
                             "gossip with " + side + " is rejected",
                             () -> between(site, side, this::reject));
-            case 5 ->
-                    onGossip(
-                            "TCP with " + side + " is dropped",
-                            () ->
-                                    between(
-                                            site,
-                                            side,
-                                            (from, to) ->
-                                                    network.block(
-                                                            TransportKind.TCP,
-                                                            from.index,
-                                                            to.index)));
+            case 5, 6 -> oneProtocol(site, side);
             default -> partition(side);
         };
+    }
+
+    /** Drops UDP or TCP on all or some of the links to a side, from it, or of the whole site. */
+    private Fault oneProtocol(SimSite site, List<NodeProcess> side) {
+        TransportKind transport = world.pick(List.of(TransportKind.values()));
+        String way = world.pick(List.of("to", "from", "with", "everywhere, also with"));
+        double share = world.random.nextBoolean() ? 1 : world.random.nextDouble();
+        List<int[]> links = new ArrayList<>();
+        for (NodeProcess from : site.processes) {
+            for (NodeProcess to : site.processes) {
+                boolean isBlocked =
+                        switch (way) {
+                            case "to" -> side.contains(to);
+                            case "from" -> side.contains(from);
+                            case "with" -> side.contains(from) != side.contains(to);
+                            default -> true;
+                        };
+                if (isBlocked && world.random.nextDouble() < share) {
+                    links.add(new int[] {from.index, to.index});
+                }
+            }
+        }
+        return onGossip(
+                "%s is dropped %s %s, on %d links".formatted(transport, way, side, links.size()),
+                new BlockedLinks(world.cluster.network(), transport, links));
     }
 
     private Fault partition(List<NodeProcess> side) {
@@ -222,6 +254,18 @@ final class Faults {
                 Scope.BRIDGES,
                 "connections from " + bridge.process + " to clients end with " + result,
                 repair);
+    }
+
+    private Fault bothWays() {
+        Fault in = heartbeats();
+        Fault out = clientPorts();
+        return other(
+                Scope.BRIDGES,
+                in.text + ", and " + out.text,
+                () -> {
+                    in.repair.run();
+                    out.repair.run();
+                });
     }
 
     private Fault polls() {

@@ -46,9 +46,6 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
     final int index;
     final String host;
 
-    /** When a firewall last rejected a check of each host, which looks like a closed port. */
-    final Map<String, Duration> rejectedAt = new HashMap<>();
-
     /** How many of the catalog's checks each host has accepted from this process. */
     final Map<String, Integer> acceptedChecks = new HashMap<>();
 
@@ -126,9 +123,6 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
         if (world.program(to).port == Result.REFUSED
                 && world.firewall.pass(Firewall.Traffic.CALL, host, to) == Result.ACCEPTED) {
             world.program(to).seenClosedBy.add(host);
-        }
-        if (world.firewall.pass(Firewall.Traffic.CALL, host, to) == Result.REFUSED) {
-            rejectedAt.put(to, world.now());
         }
         connect(to, timeout, listener);
     }

@@ -2,6 +2,7 @@ package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ final class Program {
     Result port = Result.ACCEPTED;
 
     boolean answersWithErrors;
+    boolean isStopping;
 
     /** When it has ended, or null while it runs. */
     @Nullable Duration endedAt;
@@ -30,9 +32,9 @@ final class Program {
     /** The hosts whose checks have found its port closed. */
     final Set<String> seenClosedBy = new HashSet<>();
 
-    Program(String site, String service, String host) {
+    Program(String site, String service, String host, InstanceStatus status) {
         this.site = site;
-        this.instance = Instance.of(service, service + "-" + host, host, PORT);
+        this.instance = Instance.of(service, service + "-" + host, host, PORT).withStatus(status);
     }
 
     String host() {

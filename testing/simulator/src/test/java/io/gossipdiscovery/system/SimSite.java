@@ -80,10 +80,11 @@ final class SimSite {
         return processes.size() + count <= World.MACHINES;
     }
 
-    /** Returns the programs of a service that run now. */
+    /** Returns the programs of a service that run now, and are in service. */
     List<Program> running(String service) {
         return Stream.concat(providers.values().stream(), clients.stream().map(it -> it.program))
                 .filter(it -> it.isRunning() && it.service().equals(service))
+                .filter(it -> it.instance.status() == InstanceStatus.UP)
                 .toList();
     }
 
@@ -103,20 +104,30 @@ final class SimSite {
         return process;
     }
 
-    void startProvider(String service) {
+    NodeProcess startProvider(String service) {
+        return startProvider(service, InstanceStatus.UP);
+    }
+
+    NodeProcess startProvider(String service, InstanceStatus status) {
         Program program =
-                newProgram(service, SimAddresses.of(firstMachine + processes.size()).host());
-        providers.put(start(List.of(program.instance)), program);
+                newProgram(
+                        service, SimAddresses.of(firstMachine + processes.size()).host(), status);
+        NodeProcess process = start(List.of(program.instance));
+        providers.put(process, program);
+        return process;
     }
 
     void startClient(String service) {
         Program program =
-                newProgram(service, "10.1.%d.%d".formatted(firstMachine, clients.size() + 1));
+                newProgram(
+                        service,
+                        "10.1.%d.%d".formatted(firstMachine, clients.size() + 1),
+                        InstanceStatus.UP);
         clients.add(new EurekaClient(world, this, program, hasBalancer));
     }
 
-    private Program newProgram(String service, String host) {
-        Program program = new Program(name, service, host);
+    private Program newProgram(String service, String host, InstanceStatus status) {
+        Program program = new Program(name, service, host, status);
         world.programs.put(host, program);
         return program;
     }
@@ -180,6 +191,7 @@ final class SimSite {
     void stop(NodeProcess process) {
         Program program = providers.get(process);
         if (program != null && process.isServing()) {
+            program.isStopping = true;
             world.cluster.setInstances(
                     process.index, List.of(program.instance.withStatus(InstanceStatus.DRAINING)));
         }

@@ -2,6 +2,7 @@ package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.internal.catalog.UnconfirmedInstances;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
+import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.system.Faults.Scope;
 
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * One generated run. Its seed decides the topology, the faults and what else happens meanwhile.
@@ -90,6 +92,7 @@ final class SystemRun {
             called.add(ServiceName.inSite(SimSite.LEDGER, name));
         }
         repeat(1, 3, () -> home.startProvider(SimSite.ORDERS));
+        repeat(0, 1, () -> home.startProvider(SimSite.ORDERS, InstanceStatus.OUT_OF_SERVICE));
         if (world.random.nextInt(3) > 0) {
             repeat(1, 2, home::startBridge);
             int clients = world.pick(List.of(1, 2, 5, 10, 20));
@@ -144,6 +147,8 @@ final class SystemRun {
             rollOut(world.pick(List.copyOf(world.names.values())));
         } else if (kind == 1 && home.linked.contains("us") && !world.sites.containsKey("us-new")) {
             rebuildSite();
+        } else if (kind == 2) {
+            switchOffMachine();
         }
         Duration end = world.now();
         for (int count = world.random.nextInt(4); count > 0; count--) {
@@ -196,6 +201,24 @@ final class SystemRun {
         runFor(WARM_UP);
         old.providers.keySet().forEach(old::stop);
         runFor(SURGE);
+    }
+
+    /** Adds instances until they are most of the site, and switches their machine off. */
+    private void switchOffMachine() {
+        int count = home.alive().size() + 2;
+        if (!faults.canReplace(home, count)
+                || !faults.isCalm(Duration.ofMinutes(1), Scope.values())) {
+            return;
+        }
+        List<NodeProcess> added =
+                Stream.generate(() -> home.startProvider(SimSite.ORDERS)).limit(count).toList();
+        runFor(WARM_UP);
+        world.tell("the machine of " + added + " is switched off");
+        added.forEach(it -> home.kill(it, true));
+        checks.disturbedAt = world.now();
+        // A node that loses most of its peers waits for a while before it declares them dead.
+        runFor(Checks.ALL_CLEAR.plus(UnconfirmedInstances.EXPIRY));
+        checks.checkForgotten(added.stream().map(home.providers::get).toList());
     }
 
     /**
@@ -296,7 +319,7 @@ final class SystemRun {
                 site.stop(old.process);
             }
         }
-        runFor(site == home ? UnconfirmedInstances.EXPIRY.plus(SURGE) : WARM_UP);
+        runFor(site == home ? UnconfirmedInstances.TAKEOVER.plus(SURGE) : WARM_UP);
         checks.checkHealed();
     }
 }

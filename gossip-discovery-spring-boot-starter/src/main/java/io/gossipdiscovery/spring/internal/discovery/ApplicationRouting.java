@@ -4,6 +4,7 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.report.EndedInstance;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.settings.FallbackTemplate;
@@ -69,10 +70,11 @@ public final class ApplicationRouting {
         return balancer;
     }
 
-    private static Optional<EndedInstance> lastEnded(NodeLifecycle node, String service) {
+    private static Optional<Instance> lastEnded(NodeLifecycle node, String service) {
         return node.runningNode().stream()
                 .flatMap(it -> it.diagnostics().endedInstances().stream())
-                .filter(it -> it.instance().qualifiedService().equalsIgnoreCase(service))
+                .map(EndedInstance::instance)
+                .filter(it -> it.qualifiedService().equalsIgnoreCase(service))
                 .reduce((earlier, later) -> later);
     }
 

@@ -1,9 +1,6 @@
 package io.gossipdiscovery.spring.internal.discovery;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.report.EndedInstance;
-import io.gossipdiscovery.internal.report.EndedInstance.Cause;
-import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Candidate;
@@ -28,11 +25,13 @@ final class Fallback {
     final ServiceInstance instance;
 
     private final Predicate<Instance> filter;
-    private final Supplier<Optional<EndedInstance>> lastEnded;
-    private volatile List<Instance> lastKnown = List.of();
+    private final Supplier<Optional<Instance>> lastEnded;
 
-    /** Whether the last known instances may still run behind the fallback. */
-    private boolean mayStillRun;
+    /** The local instances in the catalog, including the unconfirmed ones. */
+    private List<Instance> listed = List.of();
+
+    /** The instances that the service has, or had last. Their TLS and API version outlive them. */
+    private volatile List<Instance> lastKnown = List.of();
 
     /** Whether the latest check has connected. Reset unless gossip has only last resorts. */
     boolean connects;
@@ -42,30 +41,24 @@ final class Fallback {
      *
      * @param lastEnded returns the service's instance that stopped last, if the node remembers one
      */
-    Fallback(
-            Instance address,
-            Predicate<Instance> filter,
-            Supplier<Optional<EndedInstance>> lastEnded) {
+    Fallback(Instance address, Predicate<Instance> filter, Supplier<Optional<Instance>> lastEnded) {
         this.instance = new GossipServiceInstance(address);
         this.filter = filter;
         this.lastEnded = lastEnded;
     }
 
-    /**
-     * Remembers the instances in the catalog, so that their restrictions outlive them. Those of
-     * other sites count only while no local one is known.
-     */
+    /** Takes the instances from the catalog. Other sites count only while no local one is known. */
     void see(List<CatalogEntry> local, List<CatalogEntry> remote) {
-        EndedInstance ended = local.isEmpty() ? lastEnded.get().orElse(null) : null;
-        if (ended != null) {
-            lastKnown = List.of(ended.instance());
-            mayStillRun =
-                    ended.cause() == Cause.UNKNOWN
-                            || ended.cause() == Cause.DIED
-                                    && ended.evidence() != FailureEvidence.CONNECTION_REFUSED;
-        } else if (!local.isEmpty() || lastKnown.isEmpty()) {
-            lastKnown = instancesOf(local.isEmpty() ? remote : local);
-            mayStillRun = !local.isEmpty();
+        listed = instancesOf(local);
+        if (!listed.isEmpty()) {
+            lastKnown = listed;
+        } else {
+            // An instance may have come and gone since the last call.
+            lastKnown =
+                    lastEnded
+                            .get()
+                            .map(List::of)
+                            .orElse(lastKnown.isEmpty() ? instancesOf(remote) : lastKnown);
         }
     }
 
@@ -82,13 +75,15 @@ final class Fallback {
      * any instance, so each of them must be acceptable for each call.
      */
     Optional<String> restriction() {
+        for (Instance it : listed) {
+            if (it.status() == InstanceStatus.OUT_OF_SERVICE) {
+                return Optional.of(it.id() + " is out of service");
+            }
+            if (!filter.test(it)) {
+                return Optional.of(it.id() + " is rejected by an InstanceFilter");
+            }
+        }
         for (Instance known : lastKnown) {
-            if (mayStillRun && known.status() == InstanceStatus.OUT_OF_SERVICE) {
-                return Optional.of(known.id() + " is out of service");
-            }
-            if (mayStillRun && !filter.test(known)) {
-                return Optional.of(known.id() + " is rejected by an InstanceFilter");
-            }
             if (known.metadata().containsKey(ServiceBalancer.API_VERSION)) {
                 return Optional.of(known.id() + " declares an API version");
             }

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import com.jayway.jsonpath.JsonPath;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.balancer.Offer;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -268,6 +270,33 @@ class FallbackCallsTest {
         GossipNode seed = caller.getBean(GossipNode.class);
         return new Provider(
                 "other", "other", seed.cluster(), seed.discovery().self().address().toString());
+    }
+
+    @Test
+    void anInstanceThatLosesItsGossipStillRulesTheFallbackOut() {
+        try (Provider peer = peer()) {
+            peer.node.discovery().register(instance);
+            peer.node
+                    .discovery()
+                    .register(
+                            Restriction.ON_HOLD.change.apply(
+                                    instance.withId("idle").withPort(peer.instance.port())));
+            await().atMost(LIMIT).until(() -> node(caller).catalog().all(service).size() == 2);
+
+            peer.node.close(); // both ports stay open
+            await().atMost(LIMIT)
+                    .until(
+                            () ->
+                                    node(caller).catalog().all(service).stream()
+                                            .noneMatch(CatalogEntry::isAnnounced));
+
+            assertThat(chosen(service)).isEqualTo("pod");
+            assertThat(balancer(caller).balancer().offer(Offer.ALL, System.nanoTime()))
+                    .noneMatch(balancer(caller)::isFallback);
+
+            peer.stopServing();
+            await().atMost(LIMIT).until(() -> chosen(service).equals("fallback"));
+        }
     }
 
     @Test

@@ -75,7 +75,13 @@ class BridgeFaultIT {
                                     sites.hosts("eu", FRONT),
                                     sites.hosts("dmz", FRONT),
                                     EUREKA_PORT);
+            // For the second bridge, the providers also look as if they had stopped.
+            String connections =
+                    "ip daddr { %s } meta l4proto tcp"
+                            .formatted(providers(FIRST_PROVIDER, LAST_PROVIDER));
+            sites.wan().nft("dmz", FIREWALL.formatted(connections));
             nothingIsLostWhileRejecting("eu", heartbeats, "heartbeats of many clients");
+            sites.wan().nft("dmz", "delete table ip fault");
 
             long killed = last.kill();
             String survivors = providers(FIRST_PROVIDER, LAST_PROVIDER - 1);

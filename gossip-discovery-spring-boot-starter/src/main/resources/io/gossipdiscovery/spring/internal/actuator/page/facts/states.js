@@ -79,7 +79,7 @@ export function reasonText(instances, now) {
         return whyFewerCalls(first);
     }
     if (first.state === 'OVERDUE' && first.callable) {
-        return `${stateReasonText(instances, now)} Gets calls until its lease expires or its port refuses them.`;
+        return `${stateReasonText(instances, now)} Gets calls until its lease expires.`;
     }
     if (first.callable) {
         const hasFailedRecently = first.state === 'FLAPPING' || first.state === 'EJECTED';
