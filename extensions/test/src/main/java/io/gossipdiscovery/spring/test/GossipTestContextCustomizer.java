@@ -26,7 +26,8 @@ record GossipTestContextCustomizer(ClusterSpec spec) implements ContextCustomize
     public void customizeContext(
             ConfigurableApplicationContext context, MergedContextConfiguration merged) {
         MutablePropertySources sources = context.getEnvironment().getPropertySources();
-        sources.addFirst(new MapPropertySource("gossipTest", requiredSettings()));
+        sources.addFirst(
+                new MapPropertySource(TestIsolation.MEMORY_CLUSTER_SOURCE, requiredSettings()));
         sources.addLast(new MapPropertySource("gossipTestDefaults", defaultSettings()));
         BeanDefinitionRegistry registry = (BeanDefinitionRegistry) context.getBeanFactory();
         MemoryNetwork network = new MemoryNetwork();

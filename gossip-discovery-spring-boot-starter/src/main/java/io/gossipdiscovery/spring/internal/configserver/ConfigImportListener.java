@@ -6,11 +6,13 @@ import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.settings.TestIsolation;
 
 import org.springframework.boot.bootstrap.ConfigurableBootstrapContext;
-import org.springframework.boot.context.event.ApplicationStartingEvent;
-import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.cloud.config.client.ConfigServerConfigDataLocationResolver.PropertyResolver;
 import org.springframework.cloud.config.client.ConfigServerInstanceProvider.Function;
 import org.springframework.context.ApplicationListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.ClassUtils;
 
 import java.util.List;
@@ -21,39 +23,46 @@ import java.util.Objects;
  *
  * <p>Another registry, such as Eureka, may register its own Config Server lookup in a bootstrap
  * initializer. To wrap that lookup, this class must run after all bootstrap initializers. That is
- * why it is a listener.
+ * why it is a listener. It runs before the listener that imports the configuration.
  */
-public final class ConfigImportListener implements ApplicationListener<ApplicationStartingEvent> {
+@Order(Ordered.HIGHEST_PRECEDENCE)
+public final class ConfigImportListener
+        implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
     @Override
-    public void onApplicationEvent(ApplicationStartingEvent event) {
+    public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
         if (ClassUtils.isPresent(
                 "org.springframework.cloud.config.client.ConfigServerInstanceProvider",
                 ConfigImportListener.class.getClassLoader())) {
-            WithConfigClient.register(event.getBootstrapContext());
+            WithConfigClient.register(event.getBootstrapContext(), event.getEnvironment());
         }
     }
 
     private static final class WithConfigClient {
-        static void register(ConfigurableBootstrapContext bootstrap) {
+        static void register(
+                ConfigurableBootstrapContext bootstrap, ConfigurableEnvironment environment) {
             var otherRegistry = bootstrap.getRegisteredInstanceSupplier(Function.class);
             bootstrap.register(
                     Function.class,
                     context -> {
                         Function other = otherRegistry == null ? null : otherRegistry.get(context);
-                        return create(bootstrap, other == null ? service -> List.of() : other);
+                        return create(
+                                bootstrap,
+                                environment,
+                                other == null ? service -> List.of() : other);
                     });
         }
 
-        private static Function create(ConfigurableBootstrapContext bootstrap, Function other) {
+        private static Function create(
+                ConfigurableBootstrapContext bootstrap,
+                ConfigurableEnvironment environment,
+                Function other) {
             PropertyResolver settings =
                     Objects.requireNonNull(bootstrap.get(PropertyResolver.class));
             // Skip gossip in a test that does not set a cluster name of its own, so that the test
             // does not contact a real cluster. TestIsolation normally prevents that, but it runs
             // only after the Config Server has been looked up.
             boolean isIsolated =
-                    TestIsolation.isInTest()
-                            && !TestIsolation.namesCluster(
-                                    Objects.requireNonNull(bootstrap.get(Binder.class)));
+                    TestIsolation.isInTest() && TestIsolation.clusterOfTest(environment) == null;
             if (isIsolated
                     || !settings.get(PREFIX + ".enabled", Boolean.class, true)
                     || !settings.get("spring.cloud.discovery.enabled", Boolean.class, true)) {

@@ -2,35 +2,42 @@ package io.gossipdiscovery.spring.internal.settings;
 
 import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.bind.BoundPropertiesTrackingBindHandler;
-import org.springframework.boot.context.properties.source.ConfigurationProperty;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
+import org.springframework.core.env.PropertySource;
 
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
 /**
  * Keeps each test in its own cluster, so that tests do not join other applications. A test can opt
- * out by {@linkplain #namesCluster setting a cluster name}, in which case its explicit settings are
- * kept. Fixed bridge ports and links to real sites are disabled even then.
+ * out by {@linkplain #clusterOfTest setting a cluster name}, in which case the application's
+ * settings are kept. Fixed bridge ports and links to real sites are disabled even then.
  */
 public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     /** Property that Spring Boot sets in the environment of every {@code @SpringBootTest}. */
     static final String SPRING_BOOT_TEST =
             "org.springframework.boot.test.context.SpringBootTestContextBootstrapper";
+
+    /** Name of the property source that connects a test to a cluster in memory. */
+    public static final String MEMORY_CLUSTER_SOURCE = "gossipTest";
+
+    /**
+     * Names of the property sources that hold a test's inlined properties, its dynamic properties,
+     * its arguments, and the properties of a context runner.
+     */
+    private static final Set<String> SOURCES_OF_TEST =
+            Set.of("Inlined Test Properties", "Dynamic Test Properties", "commandLineArgs", "test");
 
     private static final String ISOLATING_SOURCE = "gossipDiscoveryTestIsolation";
     private static final String CLUSTER = PREFIX + ".cluster";
@@ -49,7 +56,9 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     /**
      * Keeps the application context from joining other clusters if Spring's test support is
      * starting it on this thread. This covers tests that use no {@code SpringApplication}, such as
-     * those with {@code @SpringJUnitConfig} or an {@code ApplicationContextRunner}.
+     * those with {@code @SpringJUnitConfig} or an {@code ApplicationContextRunner}. It also
+     * overrides property sources that were added late, such as those of Spring Cloud's bootstrap
+     * context.
      */
     public static void isolateIfInTest(ConfigurableEnvironment environment) {
         if (isInTest()) {
@@ -84,43 +93,46 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
                     new MapPropertySource(
                             "gossipDiscoveryTestName", Map.of(SERVICE_NAME, "application")));
         }
-        if (!namesCluster(Binder.get(environment))) {
+        if (sources.contains(MEMORY_CLUSTER_SOURCE)) {
+            return;
+        }
+        Object cluster = clusterOfTest(environment);
+        if (cluster == null) {
             Map<String, Object> settings = onLoopback();
             settings.put(CLUSTER, "test-" + UUID.randomUUID());
             settings.put(SEEDS, "");
             settings.put(PREFIX + ".join.required", false);
             settings.put(PREFIX + ".join.timeout", "0s");
             sources.addFirst(new MapPropertySource(ISOLATING_SOURCE, settings));
-        } else if (!isSet(environment, SEEDS)) {
+            return;
+        }
+        sources.addFirst(
+                new MapPropertySource("gossipDiscoveryTestCluster", Map.of(CLUSTER, cluster)));
+        if (!isSet(environment, SEEDS)) {
             Map<String, Object> defaults = Map.of(SEEDS, "", BIND_PORT, 0);
             sources.addLast(new MapPropertySource("gossipDiscoveryTestDefaults", defaults));
         }
     }
 
     /**
-     * Returns whether a test asks for a particular cluster, for example in the properties of
-     * {@code @SpringBootTest}. A name from a configuration file such as {@code application.yaml}
-     * does not count, because it is usually the name of the deployed cluster.
+     * Returns the cluster that a test names itself, for example in the properties of {@code
+     * SpringBootTest}, or null. A name from any other source, such as a file, an environment
+     * variable or a configuration server, does not count, because it is usually that of the
+     * deployed cluster.
      */
-    public static boolean namesCluster(Binder settings) {
-        List<ConfigurationProperty> found = new ArrayList<>();
-        settings.bind(
-                CLUSTER,
-                Bindable.of(String.class),
-                new BoundPropertiesTrackingBindHandler(found::add));
-        return found.stream().anyMatch(it -> !isFromConfigurationFile(it));
+    public static @Nullable Object clusterOfTest(ConfigurableEnvironment environment) {
+        for (PropertySource<?> source : environment.getPropertySources()) {
+            if (SOURCES_OF_TEST.contains(source.getName()) && source.containsProperty(CLUSTER)) {
+                return source.getProperty(CLUSTER);
+            }
+        }
+        return null;
     }
 
     /** Returns whether the environment belongs to a test that was given its own cluster. */
     static boolean isIsolated(Environment environment) {
         return environment instanceof ConfigurableEnvironment configurable
                 && configurable.getPropertySources().contains(ISOLATING_SOURCE);
-    }
-
-    private static boolean isFromConfigurationFile(ConfigurationProperty property) {
-        ConfigurationPropertySource source = property.getSource();
-        return source != null
-                && source.getUnderlyingSource() instanceof OriginTrackedMapPropertySource;
     }
 
     /** Returns settings for a node that other machines cannot reach, so it needs no key. */

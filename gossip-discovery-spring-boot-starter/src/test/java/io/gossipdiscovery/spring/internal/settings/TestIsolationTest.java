@@ -8,6 +8,8 @@ import io.gossipdiscovery.spring.Applications;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -17,10 +19,17 @@ import org.springframework.boot.test.context.SpringBootTest.UseMainMethod;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.test.context.ActiveProfiles;
+import org.springframework.test.context.ContextConfiguration;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.TestPropertySource;
@@ -34,6 +43,8 @@ import java.util.Map;
 @Tag("slow")
 class TestIsolationTest {
     private static final String REQUIRED = "gossip.discovery.join.required";
+    private static final Map<String, Object> DEPLOYED =
+            Map.of("gossip.discovery.cluster", "deployed", "gossip.discovery.seeds", "127.0.0.1:3");
 
     private final List<TestContext> opened = new ArrayList<>();
 
@@ -92,11 +103,29 @@ class TestIsolationTest {
     }
 
     @Test
-    void defaultPropertiesOfTheApplicationWin() {
-        NodeConfig config = config(WithDefaults.class);
+    void argumentsAndDynamicPropertiesOfTheTestWin() {
+        assertThat(config(WithArguments.class).cluster()).isEqualTo("shop");
+        assertThat(config(WithDynamicProperties.class).cluster()).isEqualTo("shop");
+    }
 
-        assertThat(config.cluster()).isEqualTo("by-default");
-        assertThat(config.seeds()).containsExactly("127.0.0.1:3");
+    @Test
+    void theClusterOfTheTestWinsOverASourceThatIsAddedLater() {
+        assertThat(config(ExplicitWithLateSource.class).cluster()).isEqualTo("shop");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            classes = {
+                WithConfigTree.class,
+                WithLateSource.class,
+                WithDefaults.class,
+                PlainWithVariables.class
+            })
+    void noOtherSourceEndsTheIsolation(Class<?> test) {
+        NodeConfig config = config(test);
+
+        assertThat(config.cluster()).startsWith("test-");
+        assertThat(config.seeds()).isEmpty();
     }
 
     @Test
@@ -201,6 +230,59 @@ class TestIsolationTest {
     static class Explicit {}
 
     @SpringBootTest(
+            classes = Application.class,
+            webEnvironment = WebEnvironment.NONE,
+            args = {"--eureka.client.enabled=false", "--gossip.discovery.cluster=shop"})
+    static class WithArguments {}
+
+    static class WithDynamicProperties extends Silent {
+        @DynamicPropertySource
+        static void addCluster(DynamicPropertyRegistry registry) {
+            registry.add("gossip.discovery.cluster", () -> "shop");
+        }
+    }
+
+    /** Imports its settings from a source that is not a file, as it would from Consul or Vault. */
+    @TestPropertySource(
+            properties = "spring.config.import=configtree:target/test-classes/deployed/")
+    static class WithConfigTree extends Silent {}
+
+    @ContextConfiguration(initializers = LateSource.class)
+    static class WithLateSource extends Silent {}
+
+    @ContextConfiguration(initializers = LateSource.class)
+    static class ExplicitWithLateSource extends Explicit {}
+
+    @ContextConfiguration(initializers = Variables.class)
+    static class PlainWithVariables extends Plain {}
+
+    /** Overrides all other sources, as Spring Cloud's bootstrap context does with remote ones. */
+    static class LateSource
+            implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+        @Override
+        public void initialize(ConfigurableApplicationContext context) {
+            context.getEnvironment()
+                    .getPropertySources()
+                    .addFirst(new MapPropertySource("bootstrapProperties-remote", DEPLOYED));
+        }
+    }
+
+    static class Variables
+            implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+        @Override
+        public void initialize(ConfigurableApplicationContext context) {
+            String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+            Map<String, Object> variables =
+                    Map.of(
+                            "GOSSIP_DISCOVERY_CLUSTER", "deployed",
+                            "GOSSIP_DISCOVERY_SEEDS", "127.0.0.1:3");
+            context.getEnvironment()
+                    .getPropertySources()
+                    .replace(name, new SystemEnvironmentPropertySource(name, variables));
+        }
+    }
+
+    @SpringBootTest(
             classes = WithMain.class,
             webEnvironment = WebEnvironment.NONE,
             properties = "eureka.client.enabled=false",
@@ -216,12 +298,7 @@ class TestIsolationTest {
     static class WithMain {
         public static void main(String[] arguments) {
             SpringApplication application = new SpringApplication(WithMain.class);
-            application.setDefaultProperties(
-                    Map.of(
-                            "gossip.discovery.cluster",
-                            "by-default",
-                            "gossip.discovery.seeds[0]",
-                            "127.0.0.1:3"));
+            application.setDefaultProperties(DEPLOYED);
             application.run(arguments);
         }
     }
