@@ -42,6 +42,12 @@ final class BindAddress {
     private boolean isGuess;
 
     /**
+     * Whether a route to another node has decided between IPv4 and IPv6. A peer that has both would
+     * otherwise move this node back and forth.
+     */
+    private boolean isFamilyFixed;
+
+    /**
      * Reads the address from the configuration.
      *
      * @throws StartFailedException if the address is invalid, or if it is not a loopback address
@@ -80,9 +86,10 @@ final class BindAddress {
         }
     }
 
-    private static Address guess(List<String> seeds) {
+    private Address guess(List<String> seeds) {
         Optional<Address> towardsSeed =
                 OwnAddresses.addressesTowards(Seeds.lookUp(seeds)).stream().findFirst();
+        isFamilyFixed = towardsSeed.isPresent();
         Address chosen =
                 towardsSeed
                         .or(OwnAddresses::likeliestAddress)
@@ -103,7 +110,8 @@ final class BindAddress {
 
     /**
      * Corrects an automatically chosen advertised address if the operating system routes to the
-     * other nodes from a different local address.
+     * other nodes from a different local address. Only the first route that is found can change the
+     * address family.
      *
      * @param others the addresses of seeds and peers
      * @param isFinal whether the node has met a peer, so that it keeps its address from now on
@@ -112,6 +120,12 @@ final class BindAddress {
     synchronized boolean reconsider(List<Address> others, boolean isFinal) {
         List<Address> sources = isGuess ? OwnAddresses.addressesTowards(others) : List.of();
         isGuess &= !isFinal;
+        List<Address> sameFamily =
+                sources.stream().filter(it -> it.isV4() == advertised.isV4()).toList();
+        if (isFamilyFixed || !sameFamily.isEmpty()) {
+            sources = sameFamily;
+        }
+        isFamilyFixed |= !sources.isEmpty();
         if (sources.isEmpty() || sources.contains(advertised)) {
             return false;
         }

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.network;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.network.sites.Sites;
 
@@ -119,6 +121,46 @@ class AddressChoiceIT {
 
         startPeer("fd00::1");
         startNode("--seed=seed.test");
+
+        awaitInstanceAt("fd00::1", "fd00::2");
+    }
+
+    @Test
+    void aNodeKeepsItsAddressFamilyIfTheSeedNameHasBoth() throws IOException {
+        ip(node, "address add 10.1.0.2/24 dev cluster", "address add fd00::2/64 dev cluster nodad");
+        Files.writeString(
+                hosts,
+                "10.1.0.1 seed.test\n10.1.0.2 seed.test\nfd00::1 seed.test\nfd00::2 seed.test\n");
+
+        startNode("--seed=seed.test");
+        startPeer("0.0.0.0", "--seed=seed.test");
+
+        awaitInstanceAt("10.1.0.1", "10.1.0.2");
+        assertThat(log).doesNotContain("move there");
+    }
+
+    @Test
+    void aPeerThatUsesTheOtherAddressFamilyMovesNoNodeThatHasARouteToItsSeeds() {
+        ip(node, "address add 10.1.0.2/24 dev cluster", "address add fd00::2/64 dev cluster nodad");
+        startNode("--seed=10.1.0.9");
+        awaitLog("Node 10.1.0.2:7946 started");
+
+        startPeer("0.0.0.0", "--seed=[fd00::2]:7946");
+
+        awaitInstanceAt("fd00::1", "10.1.0.2");
+        assertThat(log).doesNotContain("move there");
+    }
+
+    @Test
+    void aNodeWithoutSeedsLearnsItsAddressFamilyFromItsFirstPeer() {
+        ip(
+                node,
+                "address add 198.51.100.2/24 dev other",
+                "address add fd00::2/64 dev cluster nodad");
+        startNode();
+        awaitLog("Node 198.51.100.2:7946 started");
+
+        startPeer("fd00::1", "--seed=[fd00::2]:7946");
 
         awaitInstanceAt("fd00::1", "fd00::2");
     }
