@@ -180,7 +180,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
                 QueryResponder.QUESTION, question -> QueryResponder.settingsAnswer(this));
         supervisor.start();
         await(started);
-        peerSearch.start(supervisor.engine().eventLoop(), this::seedsFound);
+        peerSearch.start(supervisor.engine(), this::seedsFound);
         keySource.watch(threads.keyFile(), cipher);
         log.info("Node {} started in cluster '{}'", view.self().address(), config.cluster());
         BackgroundLog.flush();
@@ -267,7 +267,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     @Override
     public void replaced() {
         services.publishAgain();
-        peerSearch.start(supervisor.engine().eventLoop(), this::seedsFound);
+        peerSearch.start(supervisor.engine(), this::seedsFound);
     }
 
     public NodeConfig config() {

@@ -2,8 +2,8 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.engine.Engine;
 import io.gossipdiscovery.internal.report.history.IncompatiblePeerLogger;
-import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.encryption.KeyWarnings;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
@@ -70,13 +70,13 @@ final class PeerSearch {
      * Starts resolving the seeds periodically, and passes the addresses to {@code found} each time.
      * This is called again after each internal restart of the protocol.
      */
-    void start(EventLoopThread eventLoop, Consumer<List<Address>> found) {
+    void start(Engine engine, Consumer<List<Address>> found) {
         if (seeds.isLiteral()) {
             seeds.resolve(threads.seeds(), found); // IP addresses need no lookup and no timer
         } else {
             threads.background().execute(() -> lookUp(found));
         }
-        eventLoop.schedule(this::warnIfAlone, WARN_SECONDS);
+        engine.eventLoop().schedule(() -> warnIfAlone(engine.transport().port()), WARN_SECONDS);
     }
 
     private void lookUp(Consumer<List<Address>> found) {
@@ -139,7 +139,7 @@ final class PeerSearch {
         return keyWarning != null ? keyWarning : failures.getOrDefault(address, "no reply");
     }
 
-    private void warnIfAlone() {
+    private void warnIfAlone(int port) {
         if (view.peers() > 0) {
             return;
         }
@@ -155,14 +155,25 @@ final class PeerSearch {
         } else if (tried.isEmpty()) {
             log.warn(
                     "Found no other node of cluster '{}', because this node has no seeds. Set seeds to"
-                            + " the address of another node.",
-                    config.cluster());
+                            + " the address of another node.{}",
+                    config.cluster(),
+                    portConflict(port));
         } else {
             log.warn(
-                    "Found no other node of cluster '{}' yet. Tried {}. Check the settings seeds and"
+                    "Found no other node of cluster '{}' yet. Tried {}.{} Check the settings seeds and"
                             + " cluster, and open the port of each node for UDP and TCP.",
                     config.cluster(),
-                    String.join(", ", tried));
+                    String.join(", ", tried),
+                    portConflict(port));
         }
+    }
+
+    /** Seeds usually name the first port, so nobody finds a node that had to take a later one. */
+    private String portConflict(int port) {
+        int first = config.bind().firstPort();
+        return first == 0 || first == port
+                ? ""
+                : " Port %d is in use on this machine, so this node listens on %d. Unless another node uses that port, set bind.port to a free one, and use it in seeds."
+                        .formatted(first, port);
     }
 }

@@ -165,6 +165,19 @@ class AddressChoiceIT {
         awaitInstanceAt("fd00::1", "fd00::2");
     }
 
+    /** A node of another cluster stands in for the program that has the default port. */
+    @Test
+    void aNodeThatStaysAloneSaysThatTheDefaultPortIsInUse() {
+        startPeer("10.1.0.1", "--cluster=other");
+        awaitLog("Node 10.1.0.1:7946 started");
+
+        startPeer("10.1.0.1", "--seed=10.1.0.1");
+
+        awaitLog("Found no other node of cluster 'default' yet");
+        assertThat(log)
+                .contains("Port 7946 is in use on this machine, so this node listens on 7947");
+    }
+
     private void addPublicAndPrivateNetwork() {
         ip(
                 node,
