@@ -58,7 +58,8 @@ final class ServiceOptions {
             names = "--service",
             paramLabel = "NAME=[HOST:]PORT",
             description =
-                    "List this service while its port accepts connections. Its options follow. Repeatable")
+                    "List this service while its port accepts connections. Its options follow. Repeatable."
+                            + " MariaDB blocks a host that keeps checking its port, so add --no-probe for it")
     void service(List<String> all) {
         if (all.size() > services.size()) {
             services.add(new Service(all.get(all.size() - 1)));
