@@ -136,10 +136,36 @@ final class NodeOutput implements Outbox, MemberListener {
             node.members().stream()
                     .filter(member -> member.status().isLive())
                     .forEach(member -> world.events().leavesWhileListing(events, member.id()));
-            node.members().stream()
-                    .filter(member -> member.status() == MemberStatus.DEAD)
-                    .forEach(member -> world.events().leavesWithout(events, member.id()));
+            if (!isCutOff()) {
+                deadMembers().forEach(id -> world.events().leavesWithout(events, id));
+            }
         }
+    }
+
+    /**
+     * Returns whether this node is out of touch with all other processes, or with more than half of
+     * the cluster. Those processes have no reason to believe that they have missed anything.
+     */
+    private boolean isCutOff() {
+        List<SimNode> others =
+                world.nodes().stream().filter(it -> it != node && it.isAlive()).toList();
+        List<NodeId> dead = deadMembers();
+        long outOfTouch =
+                others.stream()
+                        .filter(
+                                it ->
+                                        dead.contains(it.id())
+                                                || !world.network()
+                                                        .isOpen(node.index(), it.index()))
+                        .count();
+        return outOfTouch == others.size() || 2 * outOfTouch > others.size() + 1;
+    }
+
+    private List<NodeId> deadMembers() {
+        return node.members().stream()
+                .filter(member -> member.status() == MemberStatus.DEAD)
+                .map(Member::id)
+                .toList();
     }
 
     @Override

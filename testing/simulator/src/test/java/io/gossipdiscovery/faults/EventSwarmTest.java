@@ -21,11 +21,7 @@ import java.util.stream.IntStream;
  */
 @Tag("slow")
 class EventSwarmTest {
-    /**
-     * {@code -Dsim.events=10000} runs more of them. Of the first 3,000 seeds, 1636, 1733, 2714 and
-     * 2815 fail in a case that the guarantee excludes: the publisher is cut off when it stops, and
-     * no remaining node has its events.
-     */
+    /** {@code -Dsim.events=10000} runs more of them. */
     @RandomSeeds(value = 300, countProperty = "sim.events")
     void aNodeThatMissesAnEventIsTold(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
@@ -136,6 +132,17 @@ class EventSwarmTest {
     @ParameterizedTest
     @ValueSource(longs = {582233551})
     void earlierGapsStayReported(long seed) {
+        aNodeThatMissesAnEventIsTold(seed);
+    }
+
+    /**
+     * The guarantee excludes events that no remaining node has, if their publisher was cut off when
+     * it stopped. With these seeds, the publisher receives no packets, is behind NAT, has declared
+     * its only peer dead, or is on the smaller side of a partition.
+     */
+    @ParameterizedTest
+    @ValueSource(longs = {1636, 1733, 2714, 2815})
+    void eventsMayEndWithAPublisherThatIsCutOff(long seed) {
         aNodeThatMissesAnEventIsTold(seed);
     }
 

@@ -58,7 +58,7 @@ public final class EventHistory {
         publisher.listedAtLeave.add(process(member));
     }
 
-    /** A process leaves, and lists a member as dead at this moment. */
+    /** A process that is not cut off itself leaves, and lists a member as dead at this moment. */
     public void leavesWithout(ProcessEvents publisher, NodeId member) {
         ProcessEvents dead = byId.get(member);
         if (dead != null) {
@@ -75,7 +75,7 @@ public final class EventHistory {
     /**
      * Returns a line for each event that a live process has missed without being told. Excuses only
      * an event that no live process has, and only if its publisher crashed, did not know the
-     * receiver when it left, or was told of the loss.
+     * receiver when it left, was cut off then, or was told of the loss.
      */
     public List<String> silentGaps(Collection<ProcessEvents> live) {
         List<String> gaps = new ArrayList<>();

@@ -27,7 +27,7 @@ public final class ProcessEvents {
     /** The processes that this one listed as live when it left. */
     final Set<ProcessEvents> listedAtLeave = new HashSet<>();
 
-    /** The processes that this one listed as dead when it left. */
+    /** The processes that this one listed as dead when it left, unless it was cut off itself. */
     final Set<ProcessEvents> deadAtLeave = new HashSet<>();
 
     /** The processes of which this one was told that they may lack its events, or null. */
