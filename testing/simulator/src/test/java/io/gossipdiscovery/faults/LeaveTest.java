@@ -35,13 +35,32 @@ class LeaveTest {
 
     @RandomSeeds(5)
     @Tag("slow")
+    void theLeaveMessageReachesAHundredNodesDirectly(long seed) {
+        SimCluster cluster = Scenario.formed(100, seed, "leave");
+        cluster.leave(4);
+        awaitLeft(cluster, Duration.ofMillis(250));
+    }
+
+    /**
+     * Any number of packets to one node can be lost, so the guarantee is only that all nodes agree
+     * in the end. A leave must not take longer to spread than a crash takes to be noticed.
+     */
+    @RandomSeeds(5)
+    @Tag("slow")
     void theLeaveMessageReachesAHundredNodesDespiteLoss(long seed) {
-        for (double loss : new double[] {0, 0.1, 0.2}) {
+        for (double loss : new double[] {0.1, 0.2}) {
             SimCluster cluster = Scenario.formed(100, seed, "leave with loss");
             cluster.network().setQuality(LinkQuality.calm().withLoss(loss));
             cluster.leave(4);
-            awaitLeft(cluster, Duration.ofMillis(250));
+            awaitLeft(cluster, Scenario.detectionBound(cluster.node(4).config(), 100));
         }
+    }
+
+    /** With this seed, both direct messages and the first gossip to one node are lost. */
+    @Test
+    @Tag("slow")
+    void aNodeThatMissesTheLeaveMessageLearnsOfItLater() {
+        theLeaveMessageReachesAHundredNodesDespiteLoss(29);
     }
 
     @RandomSeeds(3)
