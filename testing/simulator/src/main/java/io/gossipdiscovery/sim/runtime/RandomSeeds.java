@@ -1,5 +1,6 @@
 package io.gossipdiscovery.sim.runtime;
 
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ArgumentsSource;
 
@@ -13,7 +14,7 @@ import java.lang.annotation.Target;
  * Runs a test once for each of some random seeds. The seed is its only argument, a {@code long}.
  *
  * <p>The seeds are 1, 2, 3 and so on, so that the same code always gives the same result. {@code
- * -Dsim.first-seed=5000} tries other ones. A failed test shows its seed in its name. {@code
+ * -Dsim.first-seed=5000} tries other ones. A failure names the command that repeats it. {@code
  * -Dsim.seed=42} runs the test with that seed only.
  */
 @Documented
@@ -21,6 +22,7 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @ParameterizedTest(name = "seed {0}")
 @ArgumentsSource(RandomSeedSource.class)
+@ExtendWith(RepeatCommand.class)
 public @interface RandomSeeds {
     /** Number of seeds. */
     int value();
