@@ -1,5 +1,7 @@
 package io.gossipdiscovery.calls;
 
+import java.util.List;
+
 /** Something that affects all instances of a {@link Scenario} alike, so no choice can avoid it. */
 sealed interface Condition {
     Condition NONE = new None();
@@ -24,6 +26,37 @@ sealed interface Condition {
     /** A caller makes this many calls at once. The average rate stays the same. */
     record Bursts(int size) implements Condition {}
 
+    /** Conditions that follow each other. After the last phase, the service is healthy. */
+    record History(List<Phase> phases) implements Condition {
+        @Override
+        public Condition at(double now) {
+            for (Phase phase : phases) {
+                if (now < phase.until) {
+                    return phase.condition;
+                }
+            }
+            return NONE;
+        }
+
+        @Override
+        public double maxSlowness() {
+            return phases.stream().mapToDouble(it -> it.condition.maxSlowness()).max().orElse(1);
+        }
+
+        @Override
+        public int burstSize() {
+            return phases.stream().mapToInt(it -> it.condition.burstSize()).max().orElse(1);
+        }
+    }
+
+    /** A part of a {@link History}, which begins when the previous part ends. */
+    record Phase(Condition condition, double until) {}
+
+    /** Returns the single condition that applies to a request at this time. */
+    default Condition at(double now) {
+        return this;
+    }
+
     default double slowness(Scenario.Request request) {
         if (this instanceof LongRequests it && request.luck() < it.share) {
             return it.factor;
@@ -39,6 +72,7 @@ sealed interface Condition {
         return this instanceof SlowDatabase it ? it.factor : 1;
     }
 
+    /** Returns the largest number of calls that a caller makes at once. */
     default int burstSize() {
         return this instanceof Bursts it ? it.size : 1;
     }

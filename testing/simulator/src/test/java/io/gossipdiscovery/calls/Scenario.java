@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A service with equal instances, its callers, and one incident. Calls are measured from the start
- * of the incident to the end of the scenario.
+ * A service with equal instances, its callers, and one incident.
  *
  * @param seed decides the requests of each run
+ * @param measuredFrom calls are measured from this time to the end. By default, it is the start of
+ *     the incident
  * @param seconds the length of a run
  */
 record Scenario(
@@ -17,11 +18,22 @@ record Scenario(
         Traffic traffic,
         Incident incident,
         Condition condition,
+        double measuredFrom,
         double seconds) {
     static final double FOR_EVER = Double.POSITIVE_INFINITY;
 
     Scenario(long seed, Service service, Traffic traffic, Incident incident, double seconds) {
         this(seed, service, traffic, incident, Condition.NONE, seconds);
+    }
+
+    Scenario(
+            long seed,
+            Service service,
+            Traffic traffic,
+            Incident incident,
+            Condition condition,
+            double seconds) {
+        this(seed, service, traffic, incident, condition, incident.from, seconds);
     }
 
     /** Returns the same scenario with healthy instances, in which only unavoidable calls fail. */
@@ -32,6 +44,7 @@ record Scenario(
                 traffic,
                 Incident.ofOne(Fault.NONE, incident.from),
                 condition,
+                measuredFrom,
                 seconds);
     }
 
@@ -156,7 +169,8 @@ record Scenario(
         double now = 0;
         while (now < seconds) {
             int caller = dice.whole(0, traffic.callers - 1);
-            for (int i = 0; i < condition.burstSize(); i++) {
+            int burstSize = condition.at(now).burstSize();
+            for (int i = 0; i < burstSize; i++) {
                 requests.add(
                         new Request(
                                 now,
@@ -168,7 +182,7 @@ record Scenario(
                                 dice.fraction()));
             }
             now +=
-                    condition.burstSize()
+                    burstSize
                             * dice.gap(
                                     traffic.rate * (incident.isActive(now) ? incident.spike : 1));
         }
@@ -176,7 +190,7 @@ record Scenario(
     }
 
     double measuredCalls() {
-        return traffic.rate * (seconds - incident.from);
+        return traffic.rate * (seconds - measuredFrom);
     }
 
     boolean isHealthy() {

@@ -11,6 +11,7 @@ import io.gossipdiscovery.calls.Scenario.Service;
 import io.gossipdiscovery.calls.Scenario.Traffic;
 import io.gossipdiscovery.calls.Scenario.Work;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -99,12 +100,29 @@ final class ScenarioGenerator {
 
     /** Draws a combination in which the healthy instances could take all calls with ease. */
     static Scenario combinationWithAmpleRoom(long seed) {
-        Scenario drawn = combination(seed);
+        return withAmpleRoom(combination(seed));
+    }
+
+    /**
+     * Draws one broken instance together with a {@link Condition.History}. The instance breaks
+     * before, at or after the last change of the conditions. The first minute in which both have
+     * happened is measured.
+     */
+    static Scenario history(long seed) {
+        return new ScenarioGenerator(seed).drawHistory();
+    }
+
+    /** Draws a history in which the healthy instances could take all calls with ease. */
+    static Scenario historyWithAmpleRoom(long seed) {
+        return withAmpleRoom(history(seed));
+    }
+
+    private static Scenario withAmpleRoom(Scenario drawn) {
         double slowness = drawn.condition().maxSlowness();
         Service service = drawn.service();
         int workers = (int) (4 * slowness * service.workers()) + drawn.condition().burstSize();
         return new Scenario(
-                seed,
+                drawn.seed(),
                 new Service(
                         service.instances(),
                         workers,
@@ -115,6 +133,7 @@ final class ScenarioGenerator {
                 drawn.traffic().withTimeout(slowness * drawn.traffic().timeout()),
                 drawn.incident(),
                 drawn.condition(),
+                drawn.measuredFrom(),
                 drawn.seconds());
     }
 
@@ -122,23 +141,63 @@ final class ScenarioGenerator {
         Scenario healthy = drawHealthy();
         double from = Math.rint(dice.uniform(40, 80));
         double seconds = from + Math.max(120, Math.min(600, 10_000 / healthy.traffic().rate()));
-        Fault fault =
-                dice.chance(0.25)
-                        ? new Fault.Hang()
-                        : new Fault.WrongStatus(dice.oneOf(List.of(500, 500, 503, 404)), 1);
         return new Scenario(
                 seed,
                 healthy.service(),
                 healthy.traffic(),
-                Incident.ofOne(fault, from),
+                Incident.ofOne(drawBreakdown(), from),
                 drawCondition(from),
                 seconds);
+    }
+
+    private Scenario drawHistory() {
+        Scenario healthy = drawHealthy();
+        // In one history of five, the callers start while the service is already affected.
+        double change = dice.chance(0.2) ? 0 : Math.rint(dice.logUniform(40, 600));
+        List<Condition.Phase> phases = new ArrayList<>();
+        phases.add(new Condition.Phase(Condition.NONE, change));
+        for (int left = dice.whole(1, 3); left > 0; left--) {
+            change += Math.rint(dice.logUniform(30, 600));
+            phases.add(new Condition.Phase(drawPhase(), change));
+        }
+        if (dice.chance(0.3)) {
+            phases.add(new Condition.Phase(drawPhase(), FOR_EVER));
+        }
+        double from = change + (dice.chance(0.4) ? 0 : Math.rint(dice.uniform(-30, 60)));
+        double measuredFrom = Math.max(change, from);
+        return new Scenario(
+                seed,
+                healthy.service(),
+                healthy.traffic(),
+                Incident.ofOne(drawBreakdown(), from),
+                new Condition.History(phases),
+                measuredFrom,
+                measuredFrom + 60);
+    }
+
+    /** Slow phases are the most frequent, because the balancer remembers durations the longest. */
+    private Condition drawPhase() {
+        return switch (dice.whole(1, 6)) {
+            case 1 -> Condition.NONE;
+            case 2, 3 -> drawCondition(0, FOR_EVER);
+            default -> new Condition.SlowDatabase(dice.logUniform(2, 30), 0, FOR_EVER);
+        };
+    }
+
+    private Fault drawBreakdown() {
+        return dice.chance(0.25)
+                ? new Fault.Hang()
+                : new Fault.WrongStatus(dice.oneOf(List.of(500, 500, 503, 404)), 1);
     }
 
     /** A condition begins together with the fault, or up to 40 seconds before or after it. */
     private Condition drawCondition(double faultFrom) {
         double from = faultFrom + (dice.chance(0.5) ? 0 : dice.uniform(-40, 40));
         double to = dice.chance(0.7) ? FOR_EVER : from + dice.uniform(10, 90);
+        return drawCondition(from, to);
+    }
+
+    private Condition drawCondition(double from, double to) {
         return switch (dice.whole(1, 7)) {
             case 1, 2 -> new Condition.SlowDatabase(dice.logUniform(1.5, 6), from, to);
             case 3 -> new Condition.Rejections(429, dice.logUniform(0.01, 0.2), from);

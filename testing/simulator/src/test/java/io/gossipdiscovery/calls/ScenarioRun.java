@@ -115,7 +115,7 @@ final class ScenarioRun {
             Outcome outcome = isLate ? Outcome.TIMEOUT : Outcome.ofHttpStatus(answer.status());
             timeline.at(Math.min(answer.time(), deadline), () -> choice.onEnd().accept(outcome));
         }
-        if (request.time() >= scenario.incident().from()) {
+        if (request.time() >= scenario.measuredFrom()) {
             tally.count(!isLate && answer.isRight());
             tally.callsToFirst += choice.server() == servers.get(0) ? 1 : 0;
         }

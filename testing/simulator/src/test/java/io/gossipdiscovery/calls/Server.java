@@ -93,7 +93,7 @@ final class Server {
         if (fault instanceof Fault.Hang) {
             return Answer.NEVER;
         }
-        Condition condition = scenario.condition();
+        Condition condition = scenario.condition().at(now);
         if (condition instanceof Condition.Rejections it
                 && now >= it.from()
                 && request.luck() < it.share()) {
