@@ -71,6 +71,12 @@ final class ConcurrencyLimiter {
      */
     private static final double TYPICAL_FACTOR = 0.75;
 
+    /**
+     * No instance is too quick once this many successes in a row have come from quick instances.
+     * The service as a whole has then become faster, and the usual duration is out of date.
+     */
+    private static final int SPEEDUP_SUCCESSES = 40;
+
     /** The approximate number of responses in the moving averages of the duration. */
     private static final int DURATION_WINDOW = 20;
 
@@ -108,6 +114,7 @@ final class ConcurrencyLimiter {
         if (outcome == Outcome.SUCCESS) {
             adaptLimit(duration);
             adaptBaseline(nowNanos);
+            group.quickInARow = isQuickerThanTypical() ? group.quickInARow + 1 : 0;
         } else if (outcome == Outcome.TIMEOUT
                 && duration > averageNanos
                 && duration < NEAR_TIMEOUT_FACTOR * averageNanos) {
@@ -165,8 +172,13 @@ final class ConcurrencyLimiter {
         boolean isTooQuick =
                 successes > 0
                         && averageNanos < TOO_QUICK_FACTOR * group.usualNanos()
-                        && averageLog < group.usualLog() + Math.log(TYPICAL_FACTOR);
+                        && isQuickerThanTypical()
+                        && group.quickInARow < SPEEDUP_SUCCESSES;
         return running(nowNanos) < limit && !isTooQuick;
+    }
+
+    private boolean isQuickerThanTypical() {
+        return averageLog < group.usualLog() + Math.log(TYPICAL_FACTOR);
     }
 
     /**

@@ -49,6 +49,9 @@ final class SiblingBaseline {
      */
     long faultsInARow;
 
+    /** The number of consecutive successes from instances that are quicker than is typical. */
+    long quickInARow;
+
     private double usualNanos;
     private double usualLog;
     private long successes;

@@ -92,6 +92,11 @@ final class BalancerFixture {
         times.put(host, Duration.ZERO);
     }
 
+    /** Makes each call to these hosts take this long from now on. */
+    void answerAfter(Duration time, String... hosts) {
+        Arrays.stream(hosts).forEach(host -> times.put(host, time));
+    }
+
     void pass(Duration time) {
         now += time.toNanos();
     }

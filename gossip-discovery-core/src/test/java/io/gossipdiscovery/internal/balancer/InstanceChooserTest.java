@@ -98,6 +98,29 @@ class InstanceChooserTest {
     }
 
     @Test
+    void instancesThatRecoverTogetherAreNotTooQuick() {
+        stock.answerAfter(ofSeconds(1), "a", "b", "c");
+        stock.call(300);
+        stock.answerAfter(BalancerFixture.CALL_TIME, "a", "b", "c");
+        stock.call(300);
+        stock.answer(ERROR, "a");
+
+        assertThat(share(stock.call(1000), "a")).isLessThan(0.02);
+    }
+
+    @Test
+    void anInstanceThatBecomesQuickAloneGetsOnlyItsOwnTurnsAfterASlowPeriod() {
+        stock.call(300);
+        stock.answerAfter(ofSeconds(1), "a", "b", "c");
+        stock.call(300);
+        stock.answerAtOnce("b");
+        stock.call(300);
+        stock.answer(ERROR, "a");
+
+        assertThat(share(stock.call(3000), "b")).isCloseTo(1 / 3.0, within(0.01));
+    }
+
+    @Test
     void oneVeryLongCallDoesNotMakeHealthyInstancesLookTooQuick() {
         stock.call(100);
         Call<String> export = stock.pick();

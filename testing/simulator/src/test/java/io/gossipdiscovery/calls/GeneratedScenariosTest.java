@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 @Tag("slow")
 class GeneratedScenariosTest {
     private static final int COMBINATIONS = Integer.getInteger("sim.combinations", 300);
+    private static final int HISTORIES = Integer.getInteger("sim.histories", 100);
 
     @Test
     void theCallerIsRarelyWorseThanRoundRobinAndAccusesOnlyWithEvidence() {
@@ -79,5 +80,31 @@ class GeneratedScenariosTest {
                 (it, ratio) ->
                         Results.printRow(it + ": avoidable failures, ratio to round robin", ratio));
         assertThat(ratios.values()).isNotEmpty().allMatch(it -> it <= 0.25);
+    }
+
+    @Test
+    void aHistoryOfConditionsDoesNotMakeTheBalancerUnsafe() {
+        Results<Scenario> results =
+                Results.of(
+                        Results.seeds().limit(HISTORIES),
+                        ScenarioGenerator::history,
+                        ScenarioRun::compare);
+
+        results.print();
+        assertThat(results.clearlyWorsePercent()).isLessThanOrEqualTo(2);
+        assertThat(results.describe(it -> it.excess() > 20)).isEmpty();
+    }
+
+    @Test
+    void withAmpleRoomTheBalancerKeepsItsGainAfterAHistoryOfConditions() {
+        double ratio =
+                ScenarioRun.avoidableRatio(
+                        Results.seeds()
+                                .limit(HISTORIES)
+                                .mapToObj(ScenarioGenerator::historyWithAmpleRoom)
+                                .toList());
+
+        Results.printRow("first minute: avoidable failures, ratio to round robin", ratio);
+        assertThat(ratio).isLessThanOrEqualTo(0.25);
     }
 }

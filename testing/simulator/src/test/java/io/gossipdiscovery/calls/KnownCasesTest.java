@@ -71,6 +71,32 @@ class KnownCasesTest {
         assertThat(ratio).isLessThanOrEqualTo(limit);
     }
 
+    /**
+     * All instances are slow for five minutes, and one breaks this many seconds after they have
+     * recovered. The first minute in which the others are healthy and it is broken is measured.
+     */
+    @ParameterizedTest
+    @CsvSource({"3, 10, 0", "3, 10, -60", "3, 10, 30", "2, 10, 0", "8, 50, 0"})
+    void aBrokenInstanceIsAvoidedRightAfterASlowPeriod(int instances, double factor, double delay) {
+        double measuredFrom = 360 + Math.max(0, delay);
+        Scenario scenario =
+                new Scenario(
+                        1,
+                        Service.of(instances, 50),
+                        Traffic.of(1, 20, Work.of(0.1), factor),
+                        Incident.ofOne(new Fault.WrongStatus(500, 1), 360 + delay),
+                        new Condition.SlowDatabase(factor, 60, 360),
+                        measuredFrom,
+                        measuredFrom + 60);
+
+        Comparison result = ScenarioRun.compare(scenario);
+
+        System.out.printf(
+                "one of %d breaks %s s after a slowdown by %s: %s%n",
+                instances, delay, factor, result);
+        assertThat(result.ratio()).isLessThanOrEqualTo(0.25);
+    }
+
     /** The two healthy instances cannot take all calls, and must not be overloaded with them. */
     @ParameterizedTest
     @CsvSource({"0.75, 2", "0.75, 1", "0.8, 0.9", "0.8, 0.5"})
