@@ -96,12 +96,12 @@ class GeneratedScenariosTest {
     }
 
     @Test
-    void withAmpleRoomTheBalancerKeepsItsGainAfterAHistoryOfConditions() {
+    void withAmpleRoomTheBalancerKeepsItsGainAfterConditionsHaveEnded() {
         double ratio =
                 ScenarioRun.avoidableRatio(
                         Results.seeds()
                                 .limit(HISTORIES)
-                                .mapToObj(ScenarioGenerator::historyWithAmpleRoom)
+                                .mapToObj(ScenarioGenerator::recoveryWithAmpleRoom)
                                 .toList());
 
         Results.printRow("first minute: avoidable failures, ratio to round robin", ratio);

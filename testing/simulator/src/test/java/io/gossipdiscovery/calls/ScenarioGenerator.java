@@ -109,12 +109,15 @@ final class ScenarioGenerator {
      * happened is measured.
      */
     static Scenario history(long seed) {
-        return new ScenarioGenerator(seed).drawHistory();
+        return new ScenarioGenerator(seed).drawHistory(true);
     }
 
-    /** Draws a history in which the healthy instances could take all calls with ease. */
-    static Scenario historyWithAmpleRoom(long seed) {
-        return withAmpleRoom(history(seed));
+    /**
+     * Draws a history whose conditions have all ended, and in which the healthy instances could
+     * take all calls with ease.
+     */
+    static Scenario recoveryWithAmpleRoom(long seed) {
+        return withAmpleRoom(new ScenarioGenerator(seed).drawHistory(false));
     }
 
     private static Scenario withAmpleRoom(Scenario drawn) {
@@ -150,7 +153,7 @@ final class ScenarioGenerator {
                 seconds);
     }
 
-    private Scenario drawHistory() {
+    private Scenario drawHistory(boolean mayLast) {
         Scenario healthy = drawHealthy();
         // In one history of five, the callers start while the service is already affected.
         double change = dice.chance(0.2) ? 0 : Math.rint(dice.logUniform(40, 600));
@@ -160,8 +163,7 @@ final class ScenarioGenerator {
             change += Math.rint(dice.logUniform(30, 600));
             phases.add(new Condition.Phase(drawPhase(), change));
         }
-        if (dice.chance(0.3)) {
-            phases.add(new Condition.Phase(drawPhase(), FOR_EVER));
+        if (dice.chance(0.3) && mayLast) { phases.add(new Condition.Phase(drawPhase(), FOR_EVER));
         }
         double from = change + (dice.chance(0.4) ? 0 : Math.rint(dice.uniform(-30, 60)));
         double measuredFrom = Math.max(change, from);
