@@ -11,8 +11,10 @@ import io.gossipdiscovery.bench.cluster.IdleTraffic;
 import io.gossipdiscovery.bench.cluster.KilledNode;
 import io.gossipdiscovery.bench.cluster.LargeCluster;
 import io.gossipdiscovery.bench.cluster.LeavingNode;
+import io.gossipdiscovery.bench.cluster.MassLoss;
 import io.gossipdiscovery.bench.cluster.MetadataChange;
 import io.gossipdiscovery.bench.cluster.NodeAllocation;
+import io.gossipdiscovery.bench.cluster.Overload;
 import io.gossipdiscovery.bench.cluster.PacketLoss;
 import io.gossipdiscovery.bench.cluster.Partition;
 import io.gossipdiscovery.bench.cluster.SilentHost;
@@ -49,6 +51,8 @@ public final class Benchmarks {
         all.put("partition", List.of(new Partition(32)));
         all.put("idle", List.of(new IdleTraffic(10), new IdleTraffic(32), new IdleTraffic(100)));
         all.put("1000-nodes", List.of(new LargeCluster(1_000)));
+        all.put("mass-loss", List.of(MassLoss.of(400), MassLoss.of(1_600)));
+        all.put("overload", List.of(Overload.byStart(500), Overload.byStarvation(200)));
         all.put("outlier", List.of(new FaultyInstance()));
         for (Discovery discovery : Discovery.values()) {
             all.put("compare-" + discovery.name().toLowerCase(Locale.ROOT), comparison(discovery));

@@ -2,6 +2,7 @@ package io.gossipdiscovery.internal.catalog;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.HeldInstance;
 import io.gossipdiscovery.model.Holding;
 import io.gossipdiscovery.model.Instance;
@@ -17,12 +18,16 @@ import java.util.Optional;
 final class Announcement {
     final NodeId node;
     final Instance instance;
+    final Target target;
 
     /** The details of a held instance, or null if the member runs the instance itself. */
     final @Nullable HeldInstance held;
 
     final boolean isSuspect;
     final boolean isFlapping;
+
+    /** Whether the member has stopped announcing the instance, which is now unconfirmed. */
+    boolean isUnconfirmed;
 
     /**
      * The latest result of {@link #entry}, so that a change of one instance allocates no others.
@@ -32,6 +37,7 @@ final class Announcement {
     Announcement(Member member, Instance instance, @Nullable HeldInstance held) {
         this.node = member.id();
         this.instance = instance;
+        this.target = Target.of(instance);
         this.held = held;
         // The state of a member says something only about the instances on its own machine.
         boolean sharesMachine = held == null || is(Holding.BESIDE);
@@ -46,11 +52,21 @@ final class Announcement {
                 && one.isFlapping() == other.isFlapping();
     }
 
+    String service() {
+        return instance.key().service();
+    }
+
+    /** Returns whether the catalog has not listed this announcement yet. */
+    boolean isNew() {
+        return entry == null;
+    }
+
     boolean is(Holding holding) {
         return held != null && held.holding() == holding;
     }
 
-    CatalogEntry entry(InstanceState state, boolean isAnnounced, boolean isAnswering) {
+    CatalogEntry entry(InstanceState state, boolean isAnswering) {
+        boolean isAnnounced = !isUnconfirmed;
         if (entry == null
                 || entry.state() != state
                 || entry.isAnnounced() != isAnnounced

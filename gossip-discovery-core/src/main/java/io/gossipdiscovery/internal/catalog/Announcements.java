@@ -40,6 +40,9 @@ final class Announcements {
     /** The announcements of each service, sorted by node. No list is empty. */
     private final Map<String, List<Announcement>> byService = new HashMap<>();
 
+    /** How often replying members use each address, for gossip or for an instance of their own. */
+    private final Map<Target, Integer> addressesInUse = new HashMap<>();
+
     /**
      * The announcements of one service.
      *
@@ -58,6 +61,24 @@ final class Announcements {
         return members.values();
     }
 
+    boolean isInUse(Target address) {
+        return addressesInUse.containsKey(address);
+    }
+
+    static boolean isReplying(@Nullable Member member) {
+        return member != null && member.status().isLive() && !member.isUnresponsive();
+    }
+
+    /** Returns the addresses that a member uses, or none unless it replies. */
+    static List<Target> addressesOf(@Nullable Member member) {
+        List<Target> all = new ArrayList<>();
+        if (member != null && isReplying(member)) {
+            all.add(new Target(member.id().address().host(), member.id().address().port()));
+            member.instances().forEach(it -> all.add(Target.of(it)));
+        }
+        return all;
+    }
+
     /**
      * Replaces the member at an address, and returns the services whose announcements may have
      * changed.
@@ -66,6 +87,12 @@ final class Announcements {
      */
     Set<String> replace(Address address, @Nullable Member member) {
         Member old = member == null ? members.remove(address) : members.put(address, member);
+        addressesOf(member).forEach(it -> addressesInUse.merge(it, 1, Integer::sum));
+        addressesOf(old)
+                .forEach(
+                        it ->
+                                addressesInUse.computeIfPresent(
+                                        it, (key, n) -> n == 1 ? null : n - 1));
         Member was = old != null && old.isVisible() ? old : null;
         Member is = member != null && member.isVisible() ? member : null;
         Map<String, List<Announcement>> changed = new TreeMap<>();
@@ -145,7 +172,7 @@ final class Announcements {
         Set<Object> taken = new HashSet<>();
         for (Announcement it : own) {
             taken.add(it.instance.key());
-            taken.add(Target.of(it.instance));
+            taken.add(it.target);
         }
         for (List<Announcement> all : copies) {
             all.sort(RANK);

@@ -1,15 +1,12 @@
 package io.gossipdiscovery.internal.catalog;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Site;
-import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.Announcements.Listing;
 import io.gossipdiscovery.internal.catalog.CheckedPorts.Verdict;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Holding;
-import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.SiteLink;
 
@@ -23,8 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -38,16 +35,21 @@ import java.util.stream.Stream;
 public final class CatalogKeeper {
     private static final Listing NOTHING = new Listing(List.of(), Map.of());
 
+    /**
+     * The length of a batch. Checks that become due within it start together. While further checks
+     * are running, results reach the catalog only this often. That keeps the work after a large
+     * loss proportional to the loss.
+     */
+    private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private CatalogSnapshot catalog = CatalogSnapshot.empty();
     private final Announcements announcements = new Announcements();
     private final SiteLinks links = new SiteLinks();
     private final UnconfirmedInstances unconfirmed = new UnconfirmedInstances(announcements, links);
-    private final CheckedPorts ports = new CheckedPorts();
-    private final PortChecks checks = new PortChecks();
+    private final PortChecks checks = new PortChecks(catalog.lookups);
+    private final CheckedPorts ports = new CheckedPorts(checks);
 
     private final Map<String, Listing> listings = new HashMap<>();
-
-    /** The instances of each service whose ports are checked. No list is empty. */
-    private final Map<String, List<Announcement>> checked = new TreeMap<>();
 
     private @Nullable Address self;
 
@@ -55,11 +57,15 @@ public final class CatalogKeeper {
     private int replying;
 
     private List<Site> sites = List.of();
-    private long advancedNanos;
-    private CatalogSnapshot catalog = CatalogSnapshot.empty();
+    private long nowNanos;
+    private long sweptNanos;
 
     public CatalogSnapshot catalog() {
         return catalog;
+    }
+
+    public RecentLookups lookups() {
+        return catalog.lookups;
     }
 
     /** Returns the schedule of the port checks, to which load balancers are added. */
@@ -87,17 +93,16 @@ public final class CatalogKeeper {
      * @param changes the members by their addresses. A forgotten one is null
      */
     public CatalogSnapshot apply(Map<Address, @Nullable Member> changes, long nowNanos) {
-        Set<String> services = new TreeSet<>(endStopped(nowNanos));
+        setTime(nowNanos);
+        Set<String> services = new TreeSet<>();
         changes.forEach(
                 (address, member) -> {
                     Member before = announcements.memberAt(address);
                     replying += countIfReplying(member) - countIfReplying(before);
                     links.replace(before, member);
                     services.addAll(announcements.replace(address, member));
+                    services.addAll(unconfirmed.servicesFrom(address));
                 });
-        if (!unconfirmed.isEmpty()) {
-            services.addAll(unconfirmed.servicesFrom(changes.keySet()));
-        }
         services.forEach(this::relist);
         services.addAll(unconfirmed.endReplaced(changes.values()));
         publish(services);
@@ -107,15 +112,11 @@ public final class CatalogKeeper {
     private void relist(String service) {
         List<Announcement> before = listings.getOrDefault(service, NOTHING).listed();
         Listing now = announcements.listing(service);
-        if (checked.containsKey(service)) {
-            Set<Target> known = new HashSet<>();
-            Stream.concat(before.stream(), unconfirmed.of(service).stream())
-                    .forEach(it -> known.add(Target.of(it.instance)));
+        if (!ports.isEmpty()) {
             now.listed().stream()
-                    .filter(
-                            it ->
-                                    it.instance.site().isEmpty()
-                                            && !known.contains(Target.of(it.instance)))
+                    .filter(it -> it.isNew() && it.instance.site().isEmpty() && !it.isSuspect)
+                    .filter(it -> !unconfirmed.hasInstanceAt(it.target))
+                    .filter(it -> before.stream().noneMatch(old -> old.target.equals(it.target)))
                     .forEach(it -> ports.discreditOne(service));
         }
         unconfirmed.update(service, before, now);
@@ -128,19 +129,36 @@ public final class CatalogKeeper {
      * Ends the instances whose time has come, and returns the port checks that should start now.
      */
     public List<PortChecks.Check> advance(long nowNanos) {
-        Set<String> services = new HashSet<>(endStopped(nowNanos));
-        services.addAll(ports.takeChanges());
+        setTime(nowNanos);
+        Set<String> services = new HashSet<>();
+        boolean isBatchOver = Math.abs(nowNanos - sweptNanos) >= BATCH_NANOS;
+        if (isBatchOver) {
+            services.addAll(unconfirmed.sweep(this::isClosed, this::isAlive));
+            checks.sweep(peers());
+            sweptNanos = nowNanos;
+        }
+        // Ports whose instances have just ended need no further check.
         if (!services.isEmpty()) {
             publish(services);
         }
-        return checks.start(ports.open(), peers(), nowNanos);
+        List<PortChecks.Check> started = checks.start();
+        if (isBatchOver || !checks.isRunning()) {
+            services = ports.takeChanges();
+            if (!services.isEmpty()) {
+                publish(services);
+            }
+        }
+        return started;
     }
 
     /** Returns in how many nanoseconds to call {@link #advance} again, if anything is pending. */
     public OptionalLong waitNanos() {
         return checks.isIdle() && unconfirmed.isEmpty()
                 ? OptionalLong.empty()
-                : OptionalLong.of(checks.waitNanos());
+                : OptionalLong.of(
+                        ports.hasChanges()
+                                ? BATCH_NANOS
+                                : Math.max(BATCH_NANOS, checks.waitNanos()));
     }
 
     /**
@@ -148,35 +166,44 @@ public final class CatalogKeeper {
      * apply at once.
      */
     public boolean checked(PortChecks.InstanceCheck check, Result result, long nowNanos) {
+        setTime(nowNanos);
         boolean isFresh = checks.end(check, result == Result.ACCEPTED || result == Result.STALLED);
         // A timeout says nothing about the port if this process was paused meanwhile.
         boolean wasPaused = nowNanos - check.startNanos() > 2 * PortChecks.TIMEOUT.toNanos();
         Result evidence = result == Result.NO_REPLY && wasPaused ? Result.LOCAL_ERROR : result;
-        return ports.checked(Target.of(check.instance()), evidence, isFresh, nowNanos);
+        return ports.checked(check.target(), evidence, isFresh, nowNanos);
     }
 
-    private Set<String> endStopped(long nowNanos) {
-        long lastNanos = advancedNanos;
-        advancedNanos = nowNanos;
-        return unconfirmed.isEmpty()
-                ? Set.of()
-                : unconfirmed.endStopped(
-                        ports.closed(nowNanos),
-                        it -> isAlive(it, lastNanos),
-                        peers() > 0 ? nowNanos - lastNanos : 0);
+    private void setTime(long nowNanos) {
+        unconfirmed.addConnectedTime(peers() > 0 ? nowNanos - this.nowNanos : 0);
+        checks.setTime(nowNanos);
+        this.nowNanos = nowNanos;
     }
 
-    private boolean isAlive(Instance it, long sinceNanos) {
-        Target target = Target.of(it);
-        return it.canBeProbed() && !ports.isFailing(target)
-                || checks.balancers().stream()
-                        .anyMatch(
-                                source -> source.balancer().hasSucceededSince(target, sinceNanos));
+    private boolean isClosed(Announcement it) {
+        return ports.isClosed(it.target, nowNanos) && it.instance.canBeProbed();
+    }
+
+    private boolean isAlive(Announcement it) {
+        if (it.instance.canBeProbed() && !ports.isFailing(it.target)) {
+            return true;
+        }
+        for (PortChecks.NamedBalancer source : checks.balancers()) {
+            if (source.balancer().hasSucceededSince(it.target, sweptNanos)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void publish(Set<String> changed) {
         Set<String> services = new TreeSet<>(changed);
-        List<Site> latest = links.sites(unconfirmed.sitesByNode());
+        if (!ports.isEmpty()) {
+            ports.setContacts(contacts());
+            services.addAll(ports.takeChanges());
+            services.forEach(it -> unconfirmed.endClosed(it, this::isClosed));
+        }
+        List<Site> latest = links.sites(unconfirmed::hasImports);
         if (!latest.equals(sites) && !statesOf(latest).equals(statesOf(sites))) {
             services.addAll(listings.keySet());
             services.addAll(catalog.keys());
@@ -191,13 +218,12 @@ public final class CatalogKeeper {
                     .filter(it -> isInDoubt(it, states))
                     .forEach(inDoubt::add);
             inDoubt.removeIf(it -> !it.instance.canBeProbed());
-            checked.compute(service, (key, old) -> inDoubt.isEmpty() ? null : inDoubt);
+            ports.update(service, inDoubt);
         }
-        if (!checked.isEmpty() || !ports.isEmpty()) {
-            ports.update(checked.values(), contacts());
-            services.addAll(ports.takeChanges());
+        if (!ports.isEmpty()) {
+            ports.setContacts(contacts());
         }
-
+        services.addAll(ports.takeChanges());
         Map<String, CatalogSnapshot.Service> next = new HashMap<>();
         services.forEach(it -> next.put(it, service(it, states)));
         catalog = catalog.with(next, sites);
@@ -211,7 +237,7 @@ public final class CatalogKeeper {
      * Returns whether an instance could get calls, although its member cannot confirm that it runs.
      */
     private static boolean isInDoubt(Announcement it, Map<String, SiteLink.State> sites) {
-        return Router.stateOf(it, true, isLinked(it, sites), Verdict.UNKNOWN).mayHaveStopped();
+        return Router.stateOf(it, isLinked(it, sites), Verdict.UNKNOWN).mayHaveStopped();
     }
 
     private static boolean isLinked(Announcement it, Map<String, SiteLink.State> sites) {
@@ -223,22 +249,20 @@ public final class CatalogKeeper {
         Listing listing = listings.getOrDefault(name, NOTHING);
         List<CatalogEntry> entries = new ArrayList<>(listing.listed().size());
         for (Announcement it : listing.listed()) {
-            entries.add(entry(it, true, sites));
+            entries.add(entry(it, sites));
         }
-        unconfirmed.of(name).forEach(it -> entries.add(entry(it, false, sites)));
+        unconfirmed.of(name).forEach(it -> entries.add(entry(it, sites)));
         return new CatalogSnapshot.Service(entries, listing.copies());
     }
 
-    private CatalogEntry entry(
-            Announcement it, boolean isAnnounced, Map<String, SiteLink.State> sites) {
-        boolean isChecked = (!isAnnounced || isInDoubt(it, sites)) && it.instance.canBeProbed();
-        Verdict port = isChecked ? ports.verdict(Target.of(it.instance)) : Verdict.UNKNOWN;
-        InstanceState state = Router.stateOf(it, isAnnounced, isLinked(it, sites), port);
-        return it.entry(state, isAnnounced, port == Verdict.ANSWERING);
+    private CatalogEntry entry(Announcement it, Map<String, SiteLink.State> sites) {
+        boolean isChecked = (it.isUnconfirmed || isInDoubt(it, sites)) && it.instance.canBeProbed();
+        Verdict port = isChecked ? ports.verdict(it.target) : Verdict.UNKNOWN;
+        return it.entry(Router.stateOf(it, isLinked(it, sites), port), port == Verdict.ANSWERING);
     }
 
     private static int countIfReplying(@Nullable Member member) {
-        return member != null && member.status().isLive() && !member.isUnresponsive() ? 1 : 0;
+        return Announcements.isReplying(member) ? 1 : 0;
     }
 
     private @Nullable Member self() {

@@ -54,6 +54,9 @@ public final class CatalogSnapshot implements Catalog {
     /** Shared by all snapshots of a node, because it caches the routes. */
     private final Router router;
 
+    /** Shared by all snapshots of a node. */
+    final RecentLookups lookups;
+
     private volatile @Nullable List<String> names;
 
     /**
@@ -114,13 +117,15 @@ public final class CatalogSnapshot implements Catalog {
             PSortedMap<Long, Set<String>> changes,
             List<Site> sites,
             Optional<String> lastHome,
-            Router router) {
+            Router router,
+            RecentLookups lookups) {
         this.version = version;
         this.byService = byService;
         this.changes = changes;
         this.sites = sites;
         this.lastHome = home().or(() -> lastHome);
         this.router = router;
+        this.lookups = lookups;
     }
 
     /** Returns a catalog without services. */
@@ -131,7 +136,8 @@ public final class CatalogSnapshot implements Catalog {
                 TreePMap.empty(),
                 List.of(),
                 Optional.empty(),
-                Router.create());
+                Router.create(),
+                new RecentLookups());
     }
 
     /**
@@ -166,7 +172,7 @@ public final class CatalogSnapshot implements Catalog {
                 changes.plus(version + 1, Set.copyOf(changed.keySet()))
                         .minus(version + 1 - MAX_VERSIONS);
         return new CatalogSnapshot(
-                version + 1, next, log, reuse(nextSites, sites), lastHome, router);
+                version + 1, next, log, reuse(nextSites, sites), lastHome, router, lookups);
     }
 
     private List<String> knownImportsOf(Site site) {

@@ -5,15 +5,14 @@ import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /**
  * What the checks have shown about the ports of instances that nobody confirms. A port is closed if
@@ -34,8 +33,17 @@ final class CheckedPorts {
      */
     private static final int MANY_REFUSALS = 3;
 
-    /** The ports, oldest first. */
-    private final Map<Target, Port> ports = new LinkedHashMap<>();
+    private final PortChecks checks;
+    private final Map<Target, Port> ports = new HashMap<>();
+
+    /** The instances of each service whose ports are checked. No list is empty. */
+    private final Map<String, List<Announcement>> byService = new HashMap<>();
+
+    /** This site has no name. A site is removed together with its last port. */
+    private final Map<Optional<String>, SitePorts> sites = new HashMap<>();
+
+    /** The services for whose ports the verdict has changed since {@link #takeChanges}. */
+    private Set<String> changed = new HashSet<>();
 
     /** The number of other processes of this site from which this node currently hears. */
     private int contacts;
@@ -49,11 +57,44 @@ final class CheckedPorts {
         REFUSED
     }
 
+    /** Sums up the ports of one site, so that a result need not look at the other ports. */
+    private static final class SitePorts {
+        final Optional<String> name;
+        int size;
+
+        /** The number of ports for each latest result. */
+        private final int[] counts = new int[Result.values().length];
+
+        /** The ports whose timeouts currently count against them. */
+        final Set<Port> silent = new LinkedHashSet<>();
+
+        /** The ports whose refusal currently counts against them. */
+        final Set<Port> refusing = new LinkedHashSet<>();
+
+        SitePorts(Optional<String> name) {
+            this.name = name;
+        }
+
+        void add(Port port, int count) {
+            size += count;
+            counts[port.last.ordinal()] += count;
+        }
+
+        int count(Result last) {
+            return counts[last.ordinal()];
+        }
+
+        int accepting() {
+            return count(Result.ACCEPTED) + count(Result.STALLED);
+        }
+    }
+
     private static final class Port {
-        final Optional<String> site;
+        final Target target;
+        final SitePorts site;
 
         /** The instances at this port. */
-        final List<Announcement> instances = new ArrayList<>();
+        final List<Announcement> instances = new ArrayList<>(1);
 
         /** The latest result that says something about the port. */
         Result last = Result.LOCAL_ERROR;
@@ -78,7 +119,8 @@ final class CheckedPorts {
         /** The verdict that the catalog shows. */
         Verdict shown = Verdict.UNKNOWN;
 
-        Port(Optional<String> site) {
+        Port(Target target, SitePorts site) {
+            this.target = target;
             this.site = site;
         }
 
@@ -92,35 +134,66 @@ final class CheckedPorts {
         }
     }
 
+    CheckedPorts(PortChecks checks) {
+        this.checks = checks;
+    }
+
     boolean isEmpty() {
         return ports.isEmpty();
     }
 
-    /** Sets the instances whose ports are checked. The results for other ports are discarded. */
-    void update(Collection<List<Announcement>> instances, int contacts) {
-        ports.values().forEach(it -> it.instances.clear());
-        for (List<Announcement> ofService : instances) {
-            for (Announcement it : ofService) {
-                ports.computeIfAbsent(Target.of(it.instance), any -> new Port(it.instance.site()))
-                        .instances
-                        .add(it);
+    /** Sets the instances of a service whose ports are checked. Other results are discarded. */
+    void update(String service, List<Announcement> latest) {
+        List<Announcement> before = byService.getOrDefault(service, List.of());
+        byService.compute(service, (key, old) -> latest.isEmpty() ? null : latest);
+        before.forEach(it -> portOf(it).instances.remove(it));
+        latest.forEach(it -> portOf(it).instances.add(it));
+        latest.forEach(it -> refresh(portOf(it)));
+        for (Announcement it : before) {
+            Port port = ports.get(it.target);
+            if (port != null && port.instances.isEmpty()) {
+                remove(port);
             }
         }
-        ports.values().removeIf(it -> it.instances.isEmpty());
-        this.contacts = contacts;
-        excuseIfManyFail();
     }
 
-    /** Returns the ports that need further checks, each with its instances. */
-    Map<Target, List<Announcement>> open() {
-        Map<Target, List<Announcement>> open = new LinkedHashMap<>();
-        ports.forEach(
-                (target, port) -> {
-                    if (!port.hasRefused) {
-                        open.put(target, port.instances);
-                    }
-                });
-        return open;
+    private Port portOf(Announcement it) {
+        Port port = ports.get(it.target);
+        if (port == null) {
+            port = new Port(it.target, sites.computeIfAbsent(it.instance.site(), SitePorts::new));
+            port.site.add(port, 1);
+            ports.put(it.target, port);
+        }
+        return port;
+    }
+
+    private void remove(Port port) {
+        ports.remove(port.target);
+        checks.cancel(port.target);
+        port.site.add(port, -1);
+        port.site.silent.remove(port);
+        port.site.refusing.remove(port);
+        if (port.site.size == 0) {
+            sites.remove(port.site.name);
+        }
+    }
+
+    /** Passes the state of a port on to its schedule and its services. */
+    private void refresh(Port port) {
+        if (port.hasRefused) {
+            checks.cancel(port.target);
+        } else {
+            checks.request(port.instances);
+        }
+        if (port.shown != port.verdict()) {
+            port.shown = port.verdict();
+            port.instances.forEach(it -> changed.add(it.service()));
+        }
+    }
+
+    void setContacts(int contacts) {
+        this.contacts = contacts;
+        sites.values().forEach(this::excuseIfManyFail);
     }
 
     Verdict verdict(Target target) {
@@ -133,15 +206,14 @@ final class CheckedPorts {
         return port != null && port.isFailing;
     }
 
+    boolean hasChanges() {
+        return !changed.isEmpty();
+    }
+
     /** Returns the services for whose ports the verdict has changed since the last call. */
     Set<String> takeChanges() {
-        Set<String> services = new HashSet<>();
-        for (Port port : ports.values()) {
-            if (port.shown != port.verdict()) {
-                port.shown = port.verdict();
-                port.instances.forEach(it -> services.add(it.instance.key().service()));
-            }
-        }
+        Set<String> services = changed;
+        changed = new HashSet<>();
         return services;
     }
 
@@ -157,18 +229,31 @@ final class CheckedPorts {
         }
         port.isFresh = isFresh;
         port.isFailing = result != Result.ACCEPTED && result != Result.STALLED;
-        boolean isRepeated = result == port.last;
-        if (result == Result.LOCAL_ERROR || isRepeated && result == Result.ACCEPTED) {
-            return false;
+        boolean isNews = result != port.last && result != Result.LOCAL_ERROR;
+        if (result != Result.LOCAL_ERROR) {
+            record(port, result, nowNanos);
+            excuseIfManyFail(port.site);
         }
+        refresh(port);
+        return isNews;
+    }
+
+    private void record(Port port, Result result, long nowNanos) {
+        SitePorts site = port.site;
+        site.add(port, -1);
         port.last = result;
+        site.add(port, 1);
         port.silences = result == Result.NO_REPLY ? port.silences + 1 : 0;
         port.hasRefused = result == Result.REFUSED;
-        port.isDiscredited |= port.hasRefused || port.silences > 0;
-        port.refusalFinalNanos =
-                nowNanos + (port.hasRefused && mayBeFirewall(port) ? REFUSAL_NANOS : 0);
-        excuseIfManyFail();
-        return !isRepeated;
+        port.isDiscredited |= port.isFailing;
+        site.silent.remove(port);
+        site.refusing.remove(port);
+        if (port.isFailing) {
+            (port.hasRefused ? site.refusing : site.silent).add(port);
+        }
+        boolean mayBeFirewall =
+                (site.name.isPresent() || contacts == 0) && site.size >= MANY_REFUSALS;
+        port.refusalFinalNanos = nowNanos + (mayBeFirewall ? REFUSAL_NANOS : 0);
     }
 
     /**
@@ -177,11 +262,14 @@ final class CheckedPorts {
      * add an instance that seems to run, until these outnumber the real ones.
      */
     void discreditOne(String service) {
-        ports.values().stream()
-                .filter(it -> !it.isDiscredited && it.site.isEmpty())
-                .filter(it -> it.instances.get(0).instance.key().service().equals(service))
-                .findFirst()
-                .ifPresent(it -> it.isDiscredited = true);
+        for (Announcement it : byService.getOrDefault(service, List.of())) {
+            Port port = portOf(it);
+            if (!port.isDiscredited && port.site.name.isEmpty()) {
+                port.isDiscredited = true;
+                refresh(port);
+                return;
+            }
+        }
     }
 
     /**
@@ -189,46 +277,31 @@ final class CheckedPorts {
      * are discarded if most of the site is unreachable. Refusals are stronger evidence, so they are
      * discarded only if all of it is.
      */
-    private void excuseIfManyFail() {
-        ports.values().stream()
-                .collect(Collectors.groupingBy(it -> it.site))
-                .forEach(
-                        (site, all) -> {
-                            long reached = accepting(all) + (site.isEmpty() ? contacts : 0);
-                            if (count(all, Result.NO_REPLY) > Math.max(1, reached)) {
-                                all.forEach(it -> it.silences = 0);
-                            }
-                            if (count(all, Result.REFUSED) >= MANY_REFUSALS && reached == 0) {
-                                all.forEach(it -> it.hasRefused = false);
-                            }
-                        });
+    private void excuseIfManyFail(SitePorts site) {
+        int reached = site.accepting() + (site.name.isEmpty() ? contacts : 0);
+        if (site.count(Result.NO_REPLY) > Math.max(1, reached)) {
+            excuse(site.silent);
+        }
+        if (site.count(Result.REFUSED) >= MANY_REFUSALS && reached == 0) {
+            excuse(site.refusing);
+        }
     }
 
-    private boolean mayBeFirewall(Port port) {
-        return (port.site.isPresent() || contacts == 0)
-                && ports.values().stream().filter(it -> it.site.equals(port.site)).count()
-                        >= MANY_REFUSALS;
+    private void excuse(Set<Port> failed) {
+        for (Port port : failed) {
+            port.silences = 0;
+            port.hasRefused = false;
+            refresh(port);
+        }
+        failed.clear();
     }
 
-    private static long accepting(Collection<Port> all) {
-        return count(all, Result.ACCEPTED) + count(all, Result.STALLED);
-    }
-
-    private static long count(Collection<Port> all, Result last) {
-        return all.stream().filter(it -> it.last == last).count();
-    }
-
-    Set<Target> closed(long nowNanos) {
-        boolean reachesOthers = contacts > 0 || accepting(ports.values()) > 0;
-        Set<Target> closed = new HashSet<>();
-        ports.forEach(
-                (target, port) -> {
-                    if (port.hasRefused
-                            ? nowNanos - port.refusalFinalNanos >= 0
-                            : port.silences >= TcpProbe.MAX_SILENT && reachesOthers) {
-                        closed.add(target);
-                    }
-                });
-        return closed;
+    boolean isClosed(Target target, long nowNanos) {
+        Port port = ports.get(target);
+        if (port == null || port.hasRefused) {
+            return port != null && nowNanos - port.refusalFinalNanos >= 0;
+        }
+        return port.silences >= TcpProbe.MAX_SILENT
+                && (contacts > 0 || sites.values().stream().anyMatch(it -> it.accepting() > 0));
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.ToIntFunction;
 
 /**
@@ -27,7 +27,9 @@ public final class HeldInstanceClaims {
     public static final Duration WITHDRAWAL_TIME = Duration.ofMinutes(2);
 
     private final ToIntFunction<HeldInstance> size;
-    private final SortedMap<Instance.Key, HeldInstance> byKey = new TreeMap<>(HeldInstance.ORDER);
+
+    private final SortedMap<Instance.Key, HeldInstance> byKey =
+            new ConcurrentSkipListMap<>(HeldInstance.ORDER);
 
     /** The time at which this node withdrew each instance, by instance key, oldest first. */
     private final Map<Instance.Key, Long> withdrawnNanos = new LinkedHashMap<>();
@@ -46,7 +48,8 @@ public final class HeldInstanceClaims {
 
     /**
      * Returns the records to publish in this node's metadata: one for each instance that it
-     * announces for another process, and one for each that it has recently withdrawn.
+     * announces for another process, and one for each that it has recently withdrawn. Unlike the
+     * other methods, this one is thread-safe.
      */
     public List<HeldInstance> announced() {
         return List.copyOf(byKey.values());

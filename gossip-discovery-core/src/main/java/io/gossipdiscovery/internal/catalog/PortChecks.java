@@ -7,23 +7,24 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.ServiceName;
 
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Decides when this node connects to a port in order to check it, both for the catalog's
@@ -32,7 +33,8 @@ import java.util.function.Predicate;
  * <p>A check must not harm what it checks. MariaDB, for example, blocks a host after 100
  * connections without a login. So a port is checked every second only while a load balancer of this
  * node calls its service. Otherwise it is checked at once, and then after pauses that keep
- * doubling.
+ * doubling. A mere suspect is not checked at all unless its service was called or looked up lately,
+ * because an overload causes many suspicions.
  *
  * <p>This class has no clock, does no I/O and is not thread-safe.
  */
@@ -44,7 +46,7 @@ public final class PortChecks {
      * The maximum number of concurrent checks. Further ones wait. Half of them are reserved for
      * instances that were just ejected, because calls depend on the result.
      */
-    public static final int MAX_RUNNING = 32;
+    private static final int MAX_RUNNING = 64;
 
     /** The time between two checks of a service that is called, and after a first failure. */
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -55,11 +57,6 @@ public final class PortChecks {
     /** A result is stale if the next check follows later than this. */
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /**
-     * Checks that become due close together start together, which limits the work for many ports.
-     */
-    private static final long MIN_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
     /** How long a schedule is remembered after its next check would have been due. */
     private static final long MEMORY_NANOS = TimeUnit.HOURS.toNanos(1);
 
@@ -67,33 +64,75 @@ public final class PortChecks {
     private static final int CHECKS_PER_SECOND = 50;
 
     private final List<NamedBalancer> balancers = new CopyOnWriteArrayList<>();
+    private final RecentLookups lookups;
+
+    /** All schedules, including those that are only remembered. */
     private final Map<Key, Schedule> schedules = new HashMap<>();
+
+    /** The schedules of the ports that the catalog wants to have checked. */
+    private final Map<Target, Schedule> requested = new HashMap<>();
+
+    /** The schedules that the load balancers have asked for, and their requests at that time. */
+    private final List<Schedule> ofBalancers = new ArrayList<>();
+
+    private List<List<CheckRequest>> balancerRequests = List.of();
+
+    /**
+     * The schedules whose next check waits for its time or for a free place, the urgent ones first.
+     * Only {@link #plan} changes the fields by which it is sorted.
+     */
+    private final NavigableSet<Schedule> queue =
+            new TreeSet<>(
+                    Comparator.comparing((Schedule it) -> !it.isUrgent)
+                            .thenComparing(
+                                    (one, other) -> Long.signum(one.dueNanos - other.dueNanos))
+                            .thenComparingLong(it -> it.number));
+
+    /** The plain names of the services that the load balancers are calling, in lower case. */
+    private Set<String> called = Set.of();
+
+    private long intervalNanos = INTERVAL_NANOS;
+    private long nowNanos;
+    private long nextNumber;
     private int running;
-    private boolean isIdle = true;
-    private long waitNanos;
 
     /**
      * A load balancer of this node.
      *
      * @param service the name that it calls, such as {@code orders} or {@code orders--west}
-     * @param check connects in the way that the calls do, passes the result to {@link
-     *     Balancer#checked}, and returns whether the connection was accepted. It blocks
+     * @param checked gets the result of each check that the balancer has asked for
      * @param hasFallenBack whether its latest call went to a fallback address, although gossip has
      *     known instances of the service. It must not block
      */
     public record NamedBalancer(
             String service,
             Balancer<?> balancer,
-            Predicate<CheckRequest> check,
+            CheckListener checked,
             BooleanSupplier hasFallenBack) {
         /** Describes a load balancer that ejects nothing, and so asks for no checks. */
         public NamedBalancer(String service, Balancer<?> balancer) {
-            this(service, balancer, any -> true, () -> false);
+            this(service, balancer, (check, failure) -> true, () -> false);
         }
+    }
+
+    /** Completes the check of a load balancer. It never runs on the event loop, so it may block. */
+    @FunctionalInterface
+    public interface CheckListener {
+
+        /**
+         * Adds a TLS handshake if the request needs one, passes the result to {@link
+         * Balancer#checked}, and returns whether the instance has passed.
+         *
+         * @param failure why the node could not connect. It is null after a success, and if the
+         *     attempt says nothing about the instance, for example because calls use a proxy
+         */
+        boolean checked(BalancerCheck check, @Nullable IOException failure);
     }
 
     /** One attempt to connect. Report its end exactly once. */
     public sealed interface Check {
+        Target target();
+
         long startNanos();
     }
 
@@ -103,11 +142,21 @@ public final class PortChecks {
      * @param node the node that ran the instance itself, or empty if the instance was held
      */
     public record InstanceCheck(Instance instance, Optional<NodeId> node, long startNanos)
-            implements Check {}
+            implements Check {
+        @Override
+        public Target target() {
+            return Target.of(instance);
+        }
+    }
 
     /** The check that a load balancer has asked for. */
     public record BalancerCheck(NamedBalancer source, CheckRequest request, long startNanos)
-            implements Check {}
+            implements Check {
+        @Override
+        public Target target() {
+            return request.target();
+        }
+    }
 
     /**
      * A port to check.
@@ -117,17 +166,26 @@ public final class PortChecks {
      */
     private record Key(Target target, Object owner) {
         static Key of(Check check) {
-            if (check instanceof BalancerCheck it) {
-                return new Key(it.request.target(), it.source);
-            }
-            InstanceCheck it = (InstanceCheck) check;
-            return new Key(Target.of(it.instance), it.node);
+            return new Key(
+                    check.target(),
+                    check instanceof BalancerCheck it ? it.source : ((InstanceCheck) check).node);
         }
     }
 
     private static final class Schedule {
-        boolean isRunning;
+        final long number;
+        final Key key;
+
+        // A schedule is wanted either for instances of the catalog or for a request of a balancer.
+        // If it has neither, it is only remembered.
+        List<Announcement> instances = List.of();
+        @Nullable CheckRequest request;
+
+        @Nullable Check running;
         boolean isCalled;
+        boolean isQueued;
+        boolean isUrgent;
+        long dueNanos;
         long startNanos;
 
         /** The time from the start of the last check to the next, if the service is not called. */
@@ -137,110 +195,175 @@ public final class PortChecks {
         // repeated soon, but it does not start the pauses between accepted connections again.
         long acceptedPauseNanos = FIRST_PAUSE_NANOS;
         long failedPauseNanos = INTERVAL_NANOS;
+
+        Schedule(long number, Key key, long nowNanos) {
+            this.number = number;
+            this.key = key;
+            this.startNanos = nowNanos;
+        }
     }
 
-    private record Due(Check check, Schedule schedule, long lateNanos, boolean isUrgent) {}
+    PortChecks(RecentLookups lookups) {
+        this.lookups = lookups;
+    }
 
     /** Returns the load balancers of this node. Any thread may read and change the list. */
     public List<NamedBalancer> balancers() {
         return balancers;
     }
 
+    /** Sets the time for the calls that follow. */
+    void setTime(long nowNanos) {
+        this.nowNanos = nowNanos;
+    }
+
+    /** Asks for checks of the port that these instances share, until they are cancelled. */
+    void request(List<Announcement> instances) {
+        Announcement first = instances.get(0);
+        Schedule it = requested.get(first.target);
+        Optional<NodeId> node = first.held == null ? Optional.of(first.node) : Optional.empty();
+        if (it == null || !it.key.owner.equals(node)) {
+            cancel(first.target);
+            it = scheduleOf(new Key(first.target, node));
+            requested.put(first.target, it);
+        }
+        it.instances = instances;
+        plan(it);
+    }
+
+    void cancel(Target target) {
+        Schedule it = requested.remove(target);
+        if (it != null) {
+            it.instances = List.of();
+            plan(it);
+        }
+    }
+
+    private Schedule scheduleOf(Key key) {
+        return schedules.computeIfAbsent(key, any -> new Schedule(nextNumber++, key, nowNanos));
+    }
+
+    /** Gives a schedule its place in the queue, or takes it out if it needs no check now. */
+    private void plan(Schedule it) {
+        CheckRequest request = it.request;
+        boolean isCalled =
+                it.key.owner instanceof NamedBalancer source
+                        && request != null
+                        && source.balancer.recentCalls().isInUse(nowNanos);
+        boolean isNeeded = request != null;
+        for (int i = 0; i < it.instances.size(); i++) { // runs for all ports, so it has no iterator
+            Announcement instance = it.instances.get(i);
+            isCalled |= called.contains(instance.service());
+            isNeeded |=
+                    isCalled || !isMereSuspect(instance) || lookups.contains(instance.service());
+        }
+        boolean isQueued = isNeeded && it.running == null;
+        boolean isUrgent = request != null && request.isUrgent();
+        long interval = request != null ? INTERVAL_NANOS : intervalNanos;
+        long pause = isCalled ? Math.min(interval, it.pauseNanos) : it.pauseNanos;
+        long dueNanos = it.startNanos + (isUrgent ? 0 : pause);
+        it.isCalled = isNeeded ? isCalled : it.isCalled;
+        if (isQueued != it.isQueued || isUrgent != it.isUrgent || dueNanos != it.dueNanos) {
+            queue.remove(it);
+            it.isQueued = isQueued;
+            it.isUrgent = isUrgent;
+            it.dueNanos = dueNanos;
+            if (isQueued) {
+                queue.add(it);
+            }
+        }
+    }
+
+    private static boolean isMereSuspect(Announcement it) {
+        return !it.isUnconfirmed && it.instance.site().isEmpty();
+    }
+
     /**
-     * Returns the checks that should start now: the urgent ones, and then the longest overdue.
+     * Plans all checks again, because other services may be called or looked up by now.
      *
-     * @param ports the catalog's ports that need checks, each with its instances
      * @param peers the number of other nodes, which may be checking the same ports
      */
-    List<Check> start(Map<Target, List<Announcement>> ports, int peers, long nowNanos) {
-        long interval =
+    void sweep(int peers) {
+        intervalNanos =
                 Math.min(
                         FRESH_NANOS,
                         INTERVAL_NANOS * Math.max(CHECKS_PER_SECOND, peers) / CHECKS_PER_SECOND);
-        Map<Key, Due> wanted = new LinkedHashMap<>();
-        Set<String> called = new HashSet<>();
-        for (NamedBalancer source : balancers) {
-            boolean isCalled = source.balancer.recentCalls().isInUse(nowNanos);
-            if (isCalled && !ports.isEmpty()) {
-                called.add(ServiceName.parse(source.service).service().toLowerCase(Locale.ROOT));
-            }
-            for (CheckRequest it : source.balancer.wantedChecks()) {
-                want(wanted, new BalancerCheck(source, it, nowNanos), isCalled, INTERVAL_NANOS);
-            }
-        }
-        for (List<Announcement> all : ports.values()) {
-            boolean isCalled =
-                    all.stream().anyMatch(it -> called.contains(it.instance.key().service()));
-            Announcement first = all.get(0);
-            Optional<NodeId> node = first.held == null ? Optional.of(first.node) : Optional.empty();
-            want(wanted, new InstanceCheck(first.instance, node, nowNanos), isCalled, interval);
-        }
-        schedules
-                .entrySet()
-                .removeIf(
-                        it ->
-                                !wanted.containsKey(it.getKey())
-                                        && mayForget(it.getValue(), nowNanos));
-        isIdle = wanted.isEmpty();
-        if (isIdle) {
-            waitNanos = INTERVAL_NANOS;
-            return List.of();
-        }
-        List<Check> started = startDue(wanted.values(), nowNanos);
-        waitNanos =
-                wanted.values().stream()
-                        .filter(it -> !it.schedule.isRunning)
-                        .mapToLong(it -> Math.max(MIN_WAIT_NANOS, -it.lateNanos))
-                        .reduce(INTERVAL_NANOS, Math::min);
-        return started;
+        called =
+                balancers.stream()
+                        .filter(it -> it.balancer.recentCalls().isInUse(nowNanos))
+                        .map(it -> ServiceName.parse(it.service).service().toLowerCase(Locale.ROOT))
+                        .collect(Collectors.toSet());
+        schedules.values().removeIf(this::mayForget);
+        schedules.values().forEach(this::plan);
     }
 
     /**
      * A schedule outlives the reason for its checks. Otherwise, an instance that comes into doubt
      * again and again would be checked at once each time.
      */
-    private boolean mayForget(Schedule it, long nowNanos) {
+    private boolean mayForget(Schedule it) {
         boolean hasAccepted = it.acceptedPauseNanos > FIRST_PAUSE_NANOS;
-        return !it.isRunning
+        return it.instances.isEmpty()
+                && it.request == null
+                && it.running == null
                 && (!hasAccepted
                         || nowNanos - it.startNanos > it.pauseNanos + MEMORY_NANOS
                         || schedules.size() > UnconfirmedInstances.MAX_ROWS);
     }
 
-    private void want(Map<Key, Due> wanted, Check check, boolean isCalled, long intervalNanos) {
-        Key key = Key.of(check);
-        Schedule schedule = schedules.get(key);
-        if (schedule == null) {
-            schedule = new Schedule();
-            schedule.startNanos = check.startNanos();
-            schedules.put(key, schedule);
-        }
-        schedule.isCalled = isCalled;
-        long pause = isCalled ? Math.min(intervalNanos, schedule.pauseNanos) : schedule.pauseNanos;
-        boolean isUrgent = check instanceof BalancerCheck it && it.request.isUrgent();
-        long lateNanos = check.startNanos() - schedule.startNanos - (isUrgent ? 0 : pause);
-        wanted.put(key, new Due(check, schedule, lateNanos, isUrgent));
-    }
-
-    private List<Check> startDue(Collection<Due> wanted, long nowNanos) {
-        List<Due> due =
-                wanted.stream()
-                        .filter(it -> it.lateNanos >= 0 && !it.schedule.isRunning)
-                        .sorted(
-                                Comparator.comparing(Due::isUrgent)
-                                        .thenComparingLong(Due::lateNanos)
-                                        .reversed())
-                        .toList();
+    /** Returns the checks that should start now: the urgent ones, and then the longest overdue. */
+    List<Check> start() {
+        readBalancers();
         List<Check> started = new ArrayList<>();
-        for (Due it : due) {
-            if (running < (it.isUrgent ? MAX_RUNNING : MAX_RUNNING / 2)) {
-                running++;
-                it.schedule.isRunning = true;
-                it.schedule.startNanos = nowNanos;
-                started.add(it.check);
-            }
+        while (hasDueCheck()
+                && running < (queue.first().isUrgent ? MAX_RUNNING : MAX_RUNNING / 2)) {
+            Schedule it = queue.first();
+            it.running = checkOf(it);
+            it.startNanos = nowNanos;
+            running++;
+            started.add(it.running);
+            plan(it);
         }
         return started;
+    }
+
+    private Check checkOf(Schedule it) {
+        if (it.request != null) {
+            return new BalancerCheck((NamedBalancer) it.key.owner, it.request, nowNanos);
+        }
+        Announcement first = it.instances.get(0);
+        Optional<NodeId> node = first.held == null ? Optional.of(first.node) : Optional.empty();
+        return new InstanceCheck(first.instance, node, nowNanos);
+    }
+
+    private void readBalancers() {
+        List<NamedBalancer> sources = List.copyOf(balancers);
+        List<List<CheckRequest>> latest =
+                sources.stream().map(it -> it.balancer.wantedChecks()).toList();
+        if (latest.equals(balancerRequests)) {
+            return;
+        }
+        balancerRequests = latest;
+        List<Schedule> before = List.copyOf(ofBalancers);
+        before.forEach(it -> it.request = null);
+        ofBalancers.clear();
+        for (int i = 0; i < sources.size(); i++) {
+            for (CheckRequest request : latest.get(i)) {
+                Schedule it = scheduleOf(new Key(request.target(), sources.get(i)));
+                it.request = request;
+                ofBalancers.add(it);
+            }
+        }
+        before.forEach(this::plan);
+        ofBalancers.forEach(this::plan);
+    }
+
+    boolean isRunning() {
+        return running > 0;
+    }
+
+    private boolean hasDueCheck() {
+        return !queue.isEmpty() && nowNanos - queue.first().dueNanos >= 0;
     }
 
     /**
@@ -248,9 +371,12 @@ public final class PortChecks {
      * next check follows soon.
      */
     public boolean end(Check check, boolean wasAccepted) {
-        Schedule it = Objects.requireNonNull(schedules.get(Key.of(check)));
+        Schedule it = schedules.get(Key.of(check));
+        if (it == null || it.running != check) {
+            return false; // it was abandoned
+        }
         running--;
-        it.isRunning = false;
+        it.running = null;
         if (it.isCalled) {
             it.acceptedPauseNanos = FIRST_PAUSE_NANOS;
         }
@@ -264,19 +390,31 @@ public final class PortChecks {
             it.pauseNanos = it.failedPauseNanos;
             it.failedPauseNanos *= 2;
         }
+        plan(it);
         return it.pauseNanos <= FRESH_NANOS;
     }
 
-    /** Returns whether the last {@link #start} found no port to check. */
+    /** Gives up the running checks, whose results are lost if the event loop is replaced. */
+    public void abandonRunning() {
+        for (Schedule it : schedules.values()) {
+            it.running = null;
+            plan(it);
+        }
+        running = 0;
+    }
+
+    /** Returns whether nobody wants a port to be checked. */
     boolean isIdle() {
-        return isIdle;
+        return requested.isEmpty() && ofBalancers.isEmpty();
     }
 
     /**
-     * Returns how long after the last {@link #start} the next one is needed. It is at most a
-     * second, because a load balancer may begin to call a service at any time.
+     * Returns the time until the next check is due. It is at most a second, because a service may
+     * be called or looked up at any time.
      */
     long waitNanos() {
-        return waitNanos;
+        return queue.isEmpty()
+                ? INTERVAL_NANOS
+                : Math.min(INTERVAL_NANOS, queue.first().dueNanos - nowNanos);
     }
 }

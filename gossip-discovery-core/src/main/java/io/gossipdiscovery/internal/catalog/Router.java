@@ -90,20 +90,26 @@ public final class Router {
     private final Predicate<Instance> filter;
     private final boolean needsPort;
     private final boolean failsOver;
+    private final boolean recordsLookups;
     private final Map<String, Cached> cache = new ConcurrentHashMap<>();
 
     /** A route, and the lists from which it was computed. */
     private record Cached(List<CatalogEntry> all, List<CatalogEntry> remote, Route route) {}
 
-    private Router(Predicate<Instance> filter, boolean needsPort, boolean failsOver) {
+    private Router(
+            Predicate<Instance> filter,
+            boolean needsPort,
+            boolean failsOver,
+            boolean recordsLookups) {
         this.filter = filter;
         this.needsPort = needsPort;
         this.failsOver = failsOver;
+        this.recordsLookups = recordsLookups;
     }
 
     /** Creates a router without filters. */
     public static Router create() {
-        return new Router(instance -> true, true, true);
+        return new Router(instance -> true, true, true, true);
     }
 
     /**
@@ -114,7 +120,7 @@ public final class Router {
      *     exceptions
      */
     public Router withFilter(Predicate<Instance> filter) {
-        return new Router(this.filter.and(filter), needsPort, failsOver);
+        return new Router(this.filter.and(filter), needsPort, failsOver, recordsLookups);
     }
 
     /**
@@ -122,7 +128,7 @@ public final class Router {
      * instances rather than calling them.
      */
     public Router withInstancesWithoutPort() {
-        return new Router(filter, false, failsOver);
+        return new Router(filter, false, failsOver, recordsLookups);
     }
 
     /**
@@ -130,17 +136,23 @@ public final class Router {
      * site has no instance.
      */
     public Router withoutFailover() {
-        return new Router(filter, needsPort, false);
+        return new Router(filter, needsPort, false, recordsLookups);
+    }
+
+    /**
+     * Returns a router whose routes do not count as {@linkplain RecentLookups lookups}. It is for
+     * code that follows all changes, whether or not anybody needs the service.
+     */
+    public Router inBackground() {
+        return new Router(filter, needsPort, failsOver, false);
     }
 
     /**
      * Returns the state of an instance, which is the most serious one that applies.
      *
-     * @param isAnnounced false if {@code it} is the last announcement of an unconfirmed instance
      * @param isLinked whether the instance is an import, and a link to its site works
      */
-    static InstanceState stateOf(
-            Announcement it, boolean isAnnounced, boolean isLinked, Verdict port) {
+    static InstanceState stateOf(Announcement it, boolean isLinked, Verdict port) {
         InstanceStatus status = it.instance.status();
         if (status != InstanceStatus.UP && status != InstanceStatus.DRAINING) {
             return InstanceState.valueOf(status.name());
@@ -148,10 +160,10 @@ public final class Router {
         if (port == Verdict.REFUSED || port == Verdict.SILENT) {
             return UNREACHABLE;
         }
-        if (it.instance.site().isPresent() && !(isAnnounced && isLinked)) {
+        if (it.instance.site().isPresent() && (it.isUnconfirmed || !isLinked)) {
             return SITE_DISCONNECTED;
         }
-        if (!isAnnounced) {
+        if (it.isUnconfirmed) {
             return it.held == null ? DEAD : UNCONFIRMED;
         }
         if (it.isSuspect) {
@@ -178,6 +190,9 @@ public final class Router {
             return EMPTY;
         }
         String name = service.toLowerCase(Locale.ROOT);
+        if (recordsLookups) {
+            RecentLookups.record(catalog, name);
+        }
         Cached last = cache.get(name);
         // Compare by identity: the catalog reuses a list until an instance changes.
         if (last != null && last.all == all && last.remote == remote) {

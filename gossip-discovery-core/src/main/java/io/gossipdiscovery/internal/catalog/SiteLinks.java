@@ -14,8 +14,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -49,23 +49,17 @@ final class SiteLinks {
     /**
      * Returns the sites in the order of failover, without their services.
      *
-     * @param unconfirmed the sites of the imports that each node has left behind
+     * @param hasImports whether a node has left unconfirmed imports of a site behind
      */
-    List<Site> sites(Map<NodeId, Set<String>> unconfirmed) {
-        gone.keySet().retainAll(unconfirmed.keySet());
+    List<Site> sites(BiPredicate<NodeId, String> hasImports) {
+        Predicate<Site.Link> isNeeded = it -> hasImports.test(it.node(), it.report().site());
+        gone.values().removeIf(all -> all.stream().noneMatch(isNeeded));
         if (live.isEmpty() && gone.isEmpty()) {
             return List.of();
         }
         List<Site.Link> links = new ArrayList<>();
         live.values().forEach(links::addAll);
-        gone.values().stream()
-                .flatMap(List::stream)
-                .filter(
-                        it ->
-                                unconfirmed
-                                        .getOrDefault(it.node(), Set.of())
-                                        .contains(it.report().site()))
-                .forEach(links::add);
+        gone.values().stream().flatMap(List::stream).filter(isNeeded).forEach(links::add);
         Map<String, List<Site.Link>> bySite = new TreeMap<>();
         links.sort(Comparator.comparing(Site.Link::node));
         links.forEach(

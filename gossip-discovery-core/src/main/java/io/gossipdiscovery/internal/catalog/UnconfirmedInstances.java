@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -62,16 +63,15 @@ public final class UnconfirmedInstances {
     private final Announcements announcements;
     private final SiteLinks links;
 
-    /** The rows by service, oldest first. No list is empty. */
-    private final Map<String, List<Row>> rows = new TreeMap<>();
+    // Each row is in all three indexes. Their lists are sorted by age, and none is empty.
+    private final Map<String, List<Row>> byService = new TreeMap<>();
+    private final Map<Target, List<Row>> byTarget = new HashMap<>();
+    private final Map<Address, List<Row>> byMember = new HashMap<>();
 
     private int size;
 
-    /** Whether rows were added since the addresses of all members were last compared with them. */
-    private boolean hasNewRows;
-
     /** The addresses that other instances have taken during the current update. */
-    private Set<Target> used = new HashSet<>();
+    private List<Target> taken = new ArrayList<>();
 
     /** A clock that stands still while this node has no peers. */
     private long connectedNanos;
@@ -81,13 +81,11 @@ public final class UnconfirmedInstances {
      */
     private static final class Row {
         final Announcement last;
-        final Target target;
         final long addedNanos;
         long aliveNanos;
 
         Row(Announcement last, long nowNanos) {
             this.last = last;
-            this.target = Target.of(last.instance);
             this.addedNanos = nowNanos;
             this.aliveNanos = nowNanos;
         }
@@ -100,63 +98,44 @@ public final class UnconfirmedInstances {
 
     /** Returns the last announcements of the unconfirmed instances of a service, oldest first. */
     List<Announcement> of(String service) {
-        List<Row> ofService = rows.get(service);
-        return ofService == null ? List.of() : ofService.stream().map(it -> it.last).toList();
+        List<Row> rows = byService.get(service);
+        return rows == null ? List.of() : rows.stream().map(it -> it.last).toList();
     }
 
     boolean isEmpty() {
         return size == 0;
     }
 
-    /** Returns the services of the instances that a member at one of these addresses announced. */
-    List<String> servicesFrom(Set<Address> addresses) {
-        return rows.entrySet().stream()
-                .filter(
-                        it ->
-                                it.getValue().stream()
-                                        .anyMatch(
-                                                row -> addresses.contains(row.last.node.address())))
-                .map(Map.Entry::getKey)
-                .toList();
+    boolean hasInstanceAt(Target address) {
+        return byTarget.containsKey(address);
     }
 
-    /** Returns the sites of the unconfirmed imports, by the link node that announced them. */
-    Map<NodeId, Set<String>> sitesByNode() {
-        Map<NodeId, Set<String>> sites = new HashMap<>();
-        for (List<Row> ofService : rows.values()) {
-            for (Row row : ofService) {
-                row.last
-                        .instance
-                        .site()
-                        .ifPresent(
-                                it ->
-                                        sites.computeIfAbsent(row.last.node, any -> new HashSet<>())
-                                                .add(it));
-            }
-        }
-        return sites;
+    /** Returns the services of the instances that a member at this address announced. */
+    List<String> servicesFrom(Address member) {
+        return rowsOf(byMember, member).stream().map(it -> it.last.service()).toList();
+    }
+
+    /** Returns whether a link node has left an import of this site behind. */
+    boolean hasImports(NodeId node, String site) {
+        return rowsOf(byMember, node.address()).stream()
+                .map(it -> it.last)
+                .anyMatch(
+                        it -> it.node.equals(node) && it.instance.site().equals(Optional.of(site)));
     }
 
     /**
      * Adds the instances of a service that have lost their member, and drops those that have one.
      */
     void update(String service, List<Announcement> before, Announcements.Listing now) {
-        List<Row> next = new ArrayList<>(rows.getOrDefault(service, List.of()));
-        size -= next.size();
         if (!now.copies().isEmpty()) {
-            noteArrivals(
-                    Stream.concat(before.stream(), next.stream().map(it -> it.last)), now.listed());
+            noteArrivals(Stream.concat(before.stream(), of(service).stream()), now.listed());
         }
-        next.removeIf(it -> !isUnconfirmed(it.last, now));
+        removeIf(rowsOf(byService, service), it -> !isUnconfirmed(it.last, now));
         for (Announcement it : ListChange.between(before, now.listed()).before()) {
-            int limit = it.held == null ? MAX_ROWS : MAX_ROWS / 2;
-            if (isUnconfirmed(it, now) && size + next.size() < limit) {
-                next.add(new Row(it, connectedNanos));
-                hasNewRows = true;
+            if (isUnconfirmed(it, now) && size < (it.held == null ? MAX_ROWS : MAX_ROWS / 2)) {
+                add(it);
             }
         }
-        size += next.size();
-        rows.compute(service, (key, old) -> next.isEmpty() ? null : next);
     }
 
     /**
@@ -167,7 +146,7 @@ public final class UnconfirmedInstances {
         Set<Instance.Key> keys = known.map(it -> it.instance.key()).collect(Collectors.toSet());
         listed.stream()
                 .filter(it -> it.instance.site().isEmpty() && !keys.contains(it.instance.key()))
-                .forEach(it -> used.add(Target.of(it.instance)));
+                .forEach(it -> taken.add(it.target));
     }
 
     /** Returns whether an announcement has ended without a word about the instance itself. */
@@ -193,64 +172,89 @@ public final class UnconfirmedInstances {
 
     /** Ends the instances whose address a replying member uses, and returns their services. */
     Set<String> endReplaced(Collection<@Nullable Member> changed) {
-        Collection<? extends @Nullable Member> members = changed;
-        if (hasNewRows) {
-            members = announcements.members();
-        }
-        for (Member member : members) {
-            if (!isEmpty()
-                    && member != null
-                    && member.status().isLive()
-                    && !member.isUnresponsive()) {
-                used.add(new Target(member.id().address().host(), member.id().address().port()));
-                member.instances().forEach(it -> used.add(Target.of(it)));
+        Set<String> services = new HashSet<>();
+        if (!isEmpty()) {
+            changed.forEach(it -> taken.addAll(Announcements.addressesOf(it)));
+            for (Target it : taken) {
+                services.addAll(removeIf(rowsOf(byTarget, it), any -> it.port() != 0));
             }
         }
-        Set<String> services = endIf(row -> row.target.port() != 0 && used.contains(row.target));
-        hasNewRows = false;
-        used = new HashSet<>();
+        taken = new ArrayList<>();
         return services;
     }
 
+    /** Ends the instances of a service whose port is closed. */
+    void endClosed(String service, Predicate<Announcement> isClosed) {
+        removeIf(rowsOf(byService, service), it -> isClosed.test(it.last));
+    }
+
+    /** Lets time pass during which this node has had peers. */
+    void addConnectedTime(long nanos) {
+        connectedNanos += nanos;
+    }
+
     /**
-     * Ends the instances that have expired or whose port is closed, and returns their services.
+     * Ends all instances that have expired or whose port is closed, and returns their services.
      *
      * @param isAlive whether an instance has shown a sign of life since the last call
-     * @param connectedNanos for how long this node has had peers since the last call
      */
-    Set<String> endStopped(Set<Target> closed, Predicate<Instance> isAlive, long connectedNanos) {
-        this.connectedNanos += connectedNanos;
-        return endIf(
-                row -> {
-                    if (isAlive.test(row.last.instance)) {
-                        row.aliveNanos = this.connectedNanos;
-                    }
-                    return closed.contains(row.target) && row.last.instance.canBeProbed()
-                            || hasExpired(row);
-                });
+    Set<String> sweep(Predicate<Announcement> isClosed, Predicate<Announcement> isAlive) {
+        List<Row> ended = new ArrayList<>();
+        for (List<Row> rows : byService.values()) {
+            for (Row row : rows) {
+                if (isAlive.test(row.last)) {
+                    row.aliveNanos = connectedNanos;
+                }
+                if (isClosed.test(row.last) || hasExpired(row)) {
+                    ended.add(row);
+                }
+            }
+        }
+        return removeIf(ended, any -> true);
     }
 
     private boolean hasExpired(Row row) {
+        Optional<String> site = row.last.instance.site();
         return connectedNanos - row.aliveNanos >= EXPIRY.toNanos()
                 || connectedNanos - row.addedNanos >= TAKEOVER.toNanos()
-                        && row.last
-                                .instance
-                                .site()
-                                .filter(it -> links.isTakenOver(row.last.node, it))
-                                .isPresent();
+                        && site.isPresent()
+                        && links.isTakenOver(row.last.node, site.get());
     }
 
-    private Set<String> endIf(Predicate<Row> hasEnded) {
-        Set<String> changed = new HashSet<>();
-        rows.forEach(
-                (service, ofService) -> {
-                    int before = ofService.size();
-                    if (ofService.removeIf(hasEnded)) {
-                        size -= before - ofService.size();
-                        changed.add(service);
-                    }
-                });
-        rows.values().removeIf(List::isEmpty);
-        return changed;
+    private void add(Announcement it) {
+        it.isUnconfirmed = true;
+        Row row = new Row(it, connectedNanos);
+        byService.computeIfAbsent(it.service(), any -> new ArrayList<>()).add(row);
+        byTarget.computeIfAbsent(it.target, any -> new ArrayList<>(1)).add(row);
+        byMember.computeIfAbsent(it.node.address(), any -> new ArrayList<>(1)).add(row);
+        size++;
+        if (announcements.isInUse(it.target)) {
+            taken.add(it.target);
+        }
+    }
+
+    /** Removes those of the given rows that have ended, and returns their services. */
+    private Set<String> removeIf(List<Row> rows, Predicate<Row> hasEnded) {
+        if (rows.isEmpty()) {
+            return Set.of();
+        }
+        Set<String> services = new HashSet<>();
+        for (Row row : rows.stream().filter(hasEnded).toList()) {
+            remove(byService, row.last.service(), row);
+            remove(byTarget, row.last.target, row);
+            remove(byMember, row.last.node.address(), row);
+            size--;
+            services.add(row.last.service());
+        }
+        return services;
+    }
+
+    private static <K> List<Row> rowsOf(Map<K, List<Row>> index, K key) {
+        return index.getOrDefault(key, List.of());
+    }
+
+    private static <K> void remove(Map<K, List<Row>> index, K key, Row row) {
+        index.computeIfPresent(
+                key, (any, rows) -> rows.remove(row) && rows.isEmpty() ? null : rows);
     }
 }

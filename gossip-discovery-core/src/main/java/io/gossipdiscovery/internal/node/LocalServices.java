@@ -5,6 +5,7 @@ import io.gossipdiscovery.internal.catalog.HeldInstanceClaims;
 import io.gossipdiscovery.internal.catalog.records.InstanceHostValidator;
 import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
+import io.gossipdiscovery.internal.node.engine.Engine;
 import io.gossipdiscovery.internal.node.engine.Supervisor;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.HeldInstance;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -167,8 +169,26 @@ public final class LocalServices {
         checkLimits(List.copyOf(next.values()), links);
         byKey = next;
         publish();
-        view.setRegistered(instances());
+        showInCatalog();
         return true;
+    }
+
+    /** Waits for the event loop, so that the caller sees its own registration at once. */
+    private void showInCatalog() {
+        CompletableFuture<Void> shown = new CompletableFuture<>();
+        Engine engine = supervisor.engine();
+        boolean isQueued =
+                engine.command(
+                        (swim, now) -> {
+                            try {
+                                view.setRegistered(instances());
+                            } finally {
+                                shown.complete(null);
+                            }
+                        });
+        if (isQueued && !engine.eventLoop().isCurrentThread()) {
+            Node.await(shown);
+        }
     }
 
     private synchronized void setLink(SiteLink link) {
@@ -224,6 +244,7 @@ public final class LocalServices {
     void publishAgain() {
         isPublishing.set(false);
         publish();
+        showInCatalog();
     }
 
     /**
@@ -293,7 +314,8 @@ public final class LocalServices {
                     .toList();
         }
 
-        synchronized List<HeldInstance> announced() {
+        /** Takes no lock, because the event loop asks. */
+        List<HeldInstance> announced() {
             return claims.announced();
         }
 

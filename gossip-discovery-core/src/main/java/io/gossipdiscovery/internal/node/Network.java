@@ -2,15 +2,14 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
+import io.gossipdiscovery.internal.transport.PortProbe;
 import io.gossipdiscovery.internal.transport.SocketTransport;
 import io.gossipdiscovery.internal.transport.TcpLimits;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.Transport;
-import io.gossipdiscovery.model.Instance;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.time.Duration;
 
 /** Carries packets between nodes, through sockets or, in tests, in memory. */
 @FunctionalInterface
@@ -28,13 +27,16 @@ public interface Network {
      */
     Transport bind(EventLoopThread eventLoop, InetAddress ip, int port) throws IOException;
 
-    /**
-     * Checks whether an instance is running by opening a TCP connection to its port. This method
-     * blocks.
-     */
-    default TcpProbe.Result probe(PortChecks.InstanceCheck check, Duration timeout) {
-        Instance it = check.instance();
-        return TcpProbe.ofProgram(it.host(), it.port(), it.secure(), timeout);
+    /** Starts a check by opening a TCP connection to the port of an instance. Event loop only. */
+    default void probe(
+            PortChecks.Check check, PortProbe.Threads threads, PortProbe.Listener listener) {
+        PortProbe probe =
+                new PortProbe(check.target().host(), check.target().port(), threads, listener);
+        if (check instanceof PortChecks.InstanceCheck it) {
+            probe.checkProgram(it.instance().secure(), PortChecks.TIMEOUT);
+        } else {
+            probe.checkPort(TcpProbe.USUAL_TIMEOUT);
+        }
     }
 
     /** Returns a network that uses real UDP and TCP sockets, with the given limits for TCP. */

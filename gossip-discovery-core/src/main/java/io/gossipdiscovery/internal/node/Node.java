@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.diagnostics.JoinStatus;
-import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.engine.Engine;
@@ -118,8 +117,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
      */
     private volatile Future<?> addressCheck = CompletableFuture.completedFuture(null);
 
-    /** The decoder of the newest engine, which starts before the supervisor knows it. */
-    private volatile MemberDecoder decoder;
+    /** The newest engine, which starts before the supervisor knows it. */
+    private volatile Engine newest;
 
     private Node(
             NodeConfig config,
@@ -137,17 +136,16 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         keySource = new KeySource(config);
         cipher = new PacketCipher(config.cluster(), keySource.read(), random);
         keyWarnings = new KeyWarnings(log);
-        view = new NodeState(self, threads, network);
+        view = new NodeState(self, threads, network, this::newest);
         history =
                 new History(self, CLOCK, eventLoop.counters()::bytes, new ClusterEventLogger(log));
         view.recordWith(history::catalogChanged);
         warnings = new WarningLogger(view, !seeds.answers().isEmpty());
-        problems = new ProblemMonitor(view);
+        problems = new ProblemMonitor(view.driver());
         peerSearch = new PeerSearch(config, seeds, view, threads, keyWarnings);
         join = new JoinTracker(view::members, seeds::answers, !config.seeds().isEmpty());
-        Engine first = newEngine(self, eventLoop, transport);
-        decoder = first.decoder();
-        supervisor = new Supervisor(first, this);
+        newest = newEngine(self, eventLoop, transport);
+        supervisor = new Supervisor(newest, this);
         messageHandlers = new MessageHandlers(threads, this::answer);
         services =
                 new LocalServices(
@@ -233,6 +231,10 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         }
     }
 
+    private Engine newest() {
+        return newest;
+    }
+
     private NodeId newId(Transport transport) {
         return NodeId.of(bind.advertised(transport.port()), CLOCK.instant(), random.nextInt());
     }
@@ -255,7 +257,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
             NodeId self = newId(transport);
             services.moveTo(self.address());
             Engine next = newEngine(self, eventLoop, transport);
-            decoder = next.decoder();
+            newest = next;
             next.startAfter(view.members(), hasLostEvents);
             return next;
         } catch (RuntimeException | Error e) {
@@ -418,7 +420,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
 
     @Override
     public void iterationEnded(Swim swim) {
-        view.publish(swim, decoder);
+        view.publish(swim);
         messaging.iterationEnded(swim);
         if (swim.joinState().hasPeer() && firstPeer.complete(null)) {
             threads.background().execute(this::firstPeerFound);
@@ -442,14 +444,14 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
 
     @Override
     public void transportFaultChanged(@Nullable TransportFault fault) {
-        decoder.describe(fault, services.held()::announce);
+        newest.decoder().describe(fault, services.held()::announce);
     }
 
     /**
      * Waits up to {@link #WAIT_SECONDS} for the future. An interrupt ends the wait, and the
      * interrupt flag stays set.
      */
-    private static void await(CompletableFuture<Void> event) {
+    static void await(CompletableFuture<Void> event) {
         try {
             event.get(WAIT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {

@@ -53,9 +53,9 @@ public final class NodeDiagnostics implements Diagnostics {
      * and {@link #problems} reports when most of its calls fail.
      */
     public Subscription add(PortChecks.NamedBalancer balancer) {
-        node.view().balancers().add(balancer);
+        node.view().driver().balancers().add(balancer);
         startChecksSoon();
-        return () -> node.view().balancers().remove(balancer);
+        return () -> node.view().driver().balancers().remove(balancer);
     }
 
     /** Tells the node that a load balancer has asked for a port check. Does not block. */

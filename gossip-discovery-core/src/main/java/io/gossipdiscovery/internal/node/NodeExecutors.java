@@ -16,8 +16,9 @@ import java.util.concurrent.TimeUnit;
  * The threads of a node besides its event loop. All are daemons and end if they have no work. After
  * {@link #close}, they ignore tasks.
  *
- * <p>Only tasks that never block share a thread, the one of {@link #background}. Anything that may
- * block, and all code of the application, gets a thread that nothing else is waiting for.
+ * <p>Only tasks that never block share a thread, the one of {@link #background}. Anything else that
+ * may block, and all code of the application, gets a thread that nothing else is waiting for. Port
+ * checks are the exception, because their number grows with the size of an outage.
  */
 final class NodeExecutors {
     private static final long IDLE_SECONDS = 10;
@@ -25,12 +26,16 @@ final class NodeExecutors {
     /** Maximum time that {@link #close} waits for a running task of each executor. */
     private static final long CLOSE_MILLIS = 1_000;
 
+    /** If all of these threads are busy, further steps of port checks that may block wait. */
+    private static final int BLOCKING_CHECK_THREADS = 2;
+
     private final int port;
     private final ExecutorService events;
     private final ExecutorService callbacks;
     private final ExecutorService futures;
     private final ExecutorService seeds;
-    private final ExecutorService checks;
+    private final ScheduledThreadPoolExecutor blockingChecks;
+    private final ExecutorService checkResults;
     private final ScheduledThreadPoolExecutor background;
     private final ScheduledThreadPoolExecutor keyFile;
 
@@ -40,7 +45,9 @@ final class NodeExecutors {
         callbacks = growingPool("callbacks", new ThreadPoolExecutor.DiscardPolicy());
         futures = growingPool("futures", (task, closed) -> task.run());
         seeds = growingPool("seeds", new ThreadPoolExecutor.DiscardPolicy());
-        checks = growingPool("checks", new ThreadPoolExecutor.DiscardPolicy());
+        blockingChecks = executor("gossip-checks-" + port);
+        blockingChecks.setCorePoolSize(BLOCKING_CHECK_THREADS);
+        checkResults = newCallbackThread("check-results");
         background = executor("gossip-background-" + port);
         keyFile = executor("gossip-keys-" + port);
     }
@@ -88,9 +95,18 @@ final class NodeExecutors {
         return keyFile;
     }
 
-    /** Returns the pool for the blocking connection attempts, which {@link PortChecks} limits. */
-    Executor checks() {
-        return checks;
+    /**
+     * Returns the pool for the steps of a port check that may block: name lookups, the
+     * application's proxy selector and TLS handshakes. {@link PortChecks} limits the length of its
+     * queue.
+     */
+    Executor blockingChecks() {
+        return blockingChecks;
+    }
+
+    /** Returns the thread that passes the results of port checks to the load balancers. */
+    Executor checkResults() {
+        return checkResults;
     }
 
     /** Runs a shutdown task on its own thread, so that {@link #close} does not interrupt it. */
@@ -112,7 +128,8 @@ final class NodeExecutors {
     void close() {
         seeds.shutdownNow();
         keyFile.shutdown();
-        checks.shutdownNow();
+        blockingChecks.shutdownNow();
+        checkResults.shutdownNow();
         // Do not interrupt these threads, because application code may be running on them.
         futures.shutdown();
         List<ExecutorService> ending = List.of(background, events, callbacks);

@@ -1,12 +1,12 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.internal.catalog.CatalogKeeper;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.PortChecks;
-import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
+import io.gossipdiscovery.internal.node.engine.Engine;
 import io.gossipdiscovery.internal.swim.Swim;
-import io.gossipdiscovery.internal.transport.TcpProbe;
+import io.gossipdiscovery.internal.transport.PortProbe;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -15,17 +15,12 @@ import io.gossipdiscovery.model.Subscription;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.io.IOException;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,47 +29,38 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The members, catalog and health that the application sees. The event loop updates this state,
- * except that other threads apply this node's registrations and the results of port checks. Any
- * thread may read it.
+ * The members, catalog and health that the application sees. Only the event loop updates this
+ * state, and any thread may read it.
  */
-public final class NodeState implements MemberListener {
-    private final ScheduledExecutorService background;
+public final class NodeState implements MemberListener, CatalogDriver.Host {
+
+    private final NodeExecutors threads;
+    private final Network network;
+    private final Supplier<Engine> engine;
     private final Watchers watchers;
+    private final CatalogDriver driver = new CatalogDriver(this);
     private final AtomicBoolean isNotifying = new AtomicBoolean();
     private final AtomicLong changes = new AtomicLong();
     private volatile NodeId self;
-    private final PublishedMembers members = new PublishedMembers();
-    private volatile CatalogSnapshot catalog = CatalogSnapshot.empty();
-
-    /** Builds the catalog. This field and the next two are guarded by this object's lock. */
-    private final CatalogKeeper keeper = new CatalogKeeper();
-
-    private List<Instance> registered = List.of();
-    private Future<?> nextAdvance = CompletableFuture.completedFuture(null);
-    private final Network network;
-    private final Executor checks;
     private volatile BiConsumer<CatalogSnapshot, CatalogSnapshot> recorder = (before, after) -> {};
     private volatile int peers;
     private volatile int localHealth;
     private volatile boolean isIsolated;
     private volatile List<Address> reachedBy = List.of();
-
-    /** The members that have changed since the last {@link #publish}. A forgotten one is null. */
-    private Map<Address, @Nullable Member> pending = new LinkedHashMap<>();
-
-    /** Whether all members must be read again, because the protocol has started anew. */
-    private boolean needsAll = true;
-
+    private Future<?> nextWakeUp = CompletableFuture.completedFuture(null);
     private boolean isRejoining;
 
-    /** Creates a state that is empty until the first {@link #publish}. */
-    NodeState(NodeId self, NodeExecutors threads, Network network) {
+    /**
+     * Creates a state that is empty until the first {@link #publish}.
+     *
+     * @param engine returns the newest engine, whose event loop updates this state
+     */
+    NodeState(NodeId self, NodeExecutors threads, Network network, Supplier<Engine> engine) {
         this.self = self;
-        background = threads.background();
-        watchers = new Watchers(threads.callbacks(), System::nanoTime);
+        this.threads = threads;
         this.network = network;
-        checks = threads.checks();
+        this.engine = engine;
+        watchers = new Watchers(threads.callbacks(), System::nanoTime);
     }
 
     /**
@@ -90,19 +76,15 @@ public final class NodeState implements MemberListener {
     }
 
     public List<Member> members() {
-        return members.list();
-    }
-
-    Collection<Member> membersWithProblems() {
-        return members.withProblems();
+        return driver.members();
     }
 
     public Optional<Member> member(Address address) {
-        return members.at(address);
+        return driver.member(address);
     }
 
     public CatalogSnapshot catalog() {
-        return catalog;
+        return driver.catalog();
     }
 
     public int localHealth() {
@@ -133,131 +115,90 @@ public final class NodeState implements MemberListener {
     }
 
     /** Applies the changes of the members, and notifies watchers. Event loop only. */
-    void publish(Swim swim, MemberDecoder decoder) {
-        if ((needsAll || !pending.isEmpty()) && !isRejoining) {
-            applyChanges(swim, decoder);
+    void publish(Swim swim) {
+        if (!isRejoining) {
+            self = swim.self();
+            peers = swim.peers();
         }
         reachedBy = swim.reachedBy();
+        driver.run(System.nanoTime());
     }
 
-    private synchronized void applyChanges(Swim swim, MemberDecoder decoder) {
-        self = swim.self();
-        if (needsAll) {
-            List<Member> all = new ArrayList<>(decoder.members());
-            all.replaceAll(it -> it.id().equals(self) ? withRegistered(it) : it);
-            keeper.update(all, System.nanoTime());
-            advance();
-            members.replaceAll(decoder.members());
-        } else {
-            updateCatalog(pending);
-            members.apply(pending);
-        }
-        needsAll = false;
-        pending = new LinkedHashMap<>(); // clearing would keep the large table of a join
-        peers = swim.peers();
-        changed();
+    /** Shows this node's own instances in its catalog. Event loop only. */
+    void setRegistered(List<Instance> instances) {
+        driver.setRegistered(instances, System.nanoTime());
     }
 
-    /**
-     * Shows this node's own instances in its catalog at once. The member list follows when the rate
-     * limit allows the protocol to announce them.
-     */
-    synchronized void setRegistered(List<Instance> instances) {
-        registered = instances;
-        member(self.address()).ifPresent(it -> updateCatalog(Map.of(self.address(), it)));
-        changed();
-    }
-
-    private void updateCatalog(Map<Address, ? extends @Nullable Member> announced) {
-        Map<Address, @Nullable Member> latest = new LinkedHashMap<>(announced);
-        latest.computeIfPresent(self.address(), (address, own) -> withRegistered(own));
-        keeper.apply(latest, System.nanoTime());
-        advance();
-    }
-
-    private Member withRegistered(Member own) {
-        return own.withMetadata(own.metadata().orElseThrow().next(registered));
-    }
-
-    List<PortChecks.NamedBalancer> balancers() {
-        return keeper.checks().balancers();
+    CatalogDriver driver() {
+        return driver;
     }
 
     void startChecksSoon() {
-        background.execute(this::tick);
+        driver.balancersChanged();
+        wakeUp();
     }
 
-    /** Starts the port checks that are due, and schedules the next run if anything is pending. */
-    private void advance() {
-        keeper.advance(System.nanoTime()).forEach(this::start);
-        CatalogSnapshot before = catalog;
-        catalog = keeper.catalog();
-        recorder.accept(before, catalog);
-        nextAdvance.cancel(false);
-        keeper.waitNanos()
-                .ifPresent(
-                        it ->
-                                nextAdvance =
-                                        background.schedule(this::tick, it, TimeUnit.NANOSECONDS));
+    /** Each command is followed by a {@link #publish}. */
+    private void wakeUp() {
+        engine.get().command((swim, now) -> {});
     }
 
-    private synchronized void tick() {
-        CatalogSnapshot before = catalog;
-        advance();
-        if (catalog != before) {
-            changed();
-        }
+    @Override
+    public void wakeUpIn(long nanos) {
+        nextWakeUp.cancel(false);
+        nextWakeUp = engine.get().eventLoop().schedule(this::wakeUp, nanos, TimeUnit.NANOSECONDS);
     }
 
-    private void start(PortChecks.Check check) {
-        try {
-            checks.execute(() -> check(check));
-        } catch (OutOfMemoryError e) {
-            keeper.checks().end(check, false); // no thread can start now, so try again later
-        }
+    @Override
+    public List<Member> protocolMembers() {
+        return engine.get().decoder().members();
     }
 
-    private void check(PortChecks.Check check) {
-        if (check instanceof PortChecks.BalancerCheck it) {
-            check(it);
-        } else {
-            check((PortChecks.InstanceCheck) check);
-        }
+    @Override
+    public void start(PortChecks.Check check) {
+        Engine current = engine.get();
+        network.probe(
+                check,
+                new PortProbe.Threads(current.eventLoop(), threads.blockingChecks()),
+                (result, failure) -> {
+                    if (check instanceof PortChecks.InstanceCheck it) {
+                        current.command((swim, now) -> driver.checked(it, result, now));
+                    } else {
+                        complete((PortChecks.BalancerCheck) check, failure, current);
+                    }
+                });
     }
 
-    private void check(PortChecks.InstanceCheck check) {
-        TcpProbe.Result result = TcpProbe.Result.LOCAL_ERROR;
-        try {
-            result = network.probe(check, PortChecks.TIMEOUT);
-        } finally {
-            synchronized (this) {
-                if (keeper.checked(check, result, System.nanoTime())) {
-                    tick();
-                }
-            }
-        }
+    /** Leaves the event loop, because the load balancer has locks and runs application code. */
+    private void complete(
+            PortChecks.BalancerCheck check, @Nullable IOException failure, Engine current) {
+        boolean needsHandshake = failure == null && check.request().seen() == ConnectionFailure.TLS;
+        CompletableFuture.completedFuture(check)
+                .thenApplyAsync(
+                        it -> it.source().checked().checked(it, failure),
+                        needsHandshake ? threads.blockingChecks() : threads.checkResults())
+                .whenComplete(
+                        (hasPassed, error) ->
+                                current.command(
+                                        (swim, now) -> {
+                                            driver.checked(check, error == null && hasPassed);
+                                            if (error != null) {
+                                                current.eventLoop().failed(error);
+                                            }
+                                        }));
     }
 
-    private void check(PortChecks.BalancerCheck check) {
-        boolean wasAccepted = false;
-        try {
-            wasAccepted = check.source().check().test(check.request());
-        } finally {
-            synchronized (this) {
-                keeper.checks().end(check, wasAccepted);
-                tick();
-            }
-        }
-    }
-
-    private void changed() {
+    @Override
+    public void published(CatalogSnapshot before, CatalogSnapshot after) {
+        recorder.accept(before, after);
         changes.incrementAndGet();
         if (watchers.isWatched() && isNotifying.compareAndSet(false, true)) {
-            background.execute(
-                    () -> {
-                        isNotifying.set(false);
-                        watchers.changed();
-                    });
+            threads.background()
+                    .execute(
+                            () -> {
+                                isNotifying.set(false);
+                                watchers.changed();
+                            });
         }
     }
 
@@ -268,22 +209,18 @@ public final class NodeState implements MemberListener {
 
     @Override
     public void memberChanged(@Nullable Member before, @Nullable Member after) {
-        pending.put(Objects.requireNonNullElse(after, before).id().address(), after);
+        driver.memberChanged(before, after);
     }
 
     @Override
     public void generationChanged(NodeId before, NodeId after) {
-        needsAll = true;
+        driver.generationChanged(before, after);
     }
 
-    /**
-     * Freezes the members and services that the application sees while {@code isRejoining} is true.
-     * The protocol's own member list is incomplete while the node rejoins the cluster.
-     */
     @Override
     public void rejoinChanged(boolean isRejoining) {
         this.isRejoining = isRejoining;
-        needsAll = true;
+        driver.rejoinChanged(isRejoining);
         // Reset the flag, because the event loop may have crashed after setting it but before
         // scheduling the task that notifies the watchers.
         isNotifying.set(false);

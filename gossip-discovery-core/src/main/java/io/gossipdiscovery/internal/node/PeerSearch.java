@@ -76,7 +76,7 @@ final class PeerSearch {
         } else {
             threads.background().execute(() -> lookUp(found));
         }
-        engine.eventLoop().schedule(() -> warnIfAlone(engine.transport().port()), WARN_SECONDS);
+        engine.eventLoop().schedule(() -> warnIfAlone(engine.transport().port()), WARN_SECONDS, TimeUnit.SECONDS);
     }
 
     private void lookUp(Consumer<List<Address>> found) {

@@ -22,11 +22,11 @@ final class ProblemMonitor {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ProblemTracker tracker;
-    private final NodeState view;
+    private final CatalogDriver view;
     private volatile List<Problem> problems = List.of();
     private long second;
 
-    ProblemMonitor(NodeState view) {
+    ProblemMonitor(CatalogDriver view) {
         this.view = view;
         tracker = new ProblemTracker(view.balancers());
     }

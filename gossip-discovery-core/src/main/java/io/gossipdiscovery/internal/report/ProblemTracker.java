@@ -9,6 +9,7 @@ import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.PortChecks.NamedBalancer;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeProblem;
@@ -57,6 +58,7 @@ public final class ProblemTracker {
                     .thenComparing(Problem::subject);
 
     private final List<NamedBalancer> balancers;
+    private final Router router = Router.create().inBackground();
     private final Map<Key, Tracked> tracked = new HashMap<>();
     private long updatedNanos;
     private CatalogSnapshot seen = CatalogSnapshot.empty();
@@ -210,7 +212,7 @@ public final class ProblemTracker {
                 .anyMatch(it -> it.state() == InstanceState.UP && it.instance().port() != 0)) {
             return false;
         }
-        List<CatalogEntry> called = catalog.route(service).entries();
+        List<CatalogEntry> called = router.route(catalog, service).entries();
         return !called.isEmpty()
                 && called.stream().allMatch(it -> it.state().mayHaveStopped())
                 && called.stream()

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -248,8 +249,8 @@ public final class EventLoopThread implements Executor, AutoCloseable {
     }
 
     /** Runs a task on the event loop after a delay, unless the event loop has ended by then. */
-    public void schedule(Runnable task, long seconds) {
-        loop.schedule(task, seconds, TimeUnit.SECONDS);
+    public Future<?> schedule(Runnable task, long delay, TimeUnit unit) {
+        return loop.schedule(task, delay, unit);
     }
 
     /** Closes all sockets and ends the thread. Waits for both, unless called on the event loop. */

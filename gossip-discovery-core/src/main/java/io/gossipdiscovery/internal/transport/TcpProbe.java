@@ -21,7 +21,7 @@ import java.util.Optional;
 /**
  * One attempt to connect to a TCP port, which sends nothing and uses no proxy. Not thread-safe.
  *
- * <p>This class blocks, so it must not be used on an event loop.
+ * <p>This class blocks, so the event loop uses {@link PortProbe} instead.
  */
 public final class TcpProbe implements AutoCloseable {
     /** The default timeout of a probe. */
@@ -37,7 +37,7 @@ public final class TcpProbe implements AutoCloseable {
 
         /**
          * The machine has accepted the connection, but no program has reacted to it, as in a frozen
-         * process. Only {@link TcpProbe#ofProgram} tells this apart from {@link #ACCEPTED}.
+         * process. Only {@link PortProbe#checkProgram} tells this apart from {@link #ACCEPTED}.
          */
         STALLED,
 
@@ -105,22 +105,6 @@ public final class TcpProbe implements AutoCloseable {
     }
 
     /**
-     * Connects as {@link #of} does, and then waits for the server to send data or close the
-     * connection. This shows that the server process is responsive. The timeout applies separately
-     * to connecting and to waiting.
-     */
-    public static Result ofProgram(String host, int port, boolean isSecure, Duration timeout) {
-        if (isBehindProxy(host, port, isSecure)) {
-            return Result.LOCAL_ERROR;
-        }
-        try (TcpProbe probe = new TcpProbe(host, port, timeout)) {
-            return probe.result != Result.ACCEPTED || probe.awaitServer((int) timeout.toMillis())
-                    ? probe.result
-                    : Result.STALLED;
-        }
-    }
-
-    /**
      * Returns whether the settings of the JVM send HTTP requests for an address through a proxy.
      */
     public static boolean isBehindProxy(String host, int port, boolean isSecure) {
@@ -160,24 +144,6 @@ public final class TcpProbe implements AutoCloseable {
      */
     public Socket socket() {
         return socket;
-    }
-
-    /**
-     * Closes the client side of the connection and waits for the server to react. Otherwise,
-     * repeated probes could fill the accept queue of a busy server, which can be very short (five
-     * connections in Python's built-in server).
-     *
-     * @return whether the server has closed or reset the connection, or has sent data, in time
-     */
-    private boolean awaitServer(int millis) {
-        try {
-            socket.shutdownOutput();
-            socket.setSoTimeout(millis);
-            socket.getInputStream().read();
-            return true;
-        } catch (IOException e) {
-            return !(e instanceof SocketTimeoutException);
-        }
     }
 
     @Override

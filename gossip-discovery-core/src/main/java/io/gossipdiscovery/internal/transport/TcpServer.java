@@ -7,6 +7,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 
 import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Accepts TCP connections, each carrying one packet. Members get replies over a new connection;
@@ -64,7 +65,10 @@ final class TcpServer extends ChannelInboundHandlerAdapter {
         eventLoop.channelFailed(cause);
         if (context.channel().config().isAutoRead()) {
             context.channel().config().setAutoRead(false);
-            eventLoop.schedule(() -> context.channel().config().setAutoRead(true), RETRY_SECONDS);
+            eventLoop.schedule(
+                    () -> context.channel().config().setAutoRead(true),
+                    RETRY_SECONDS,
+                    TimeUnit.SECONDS);
         }
     }
 }

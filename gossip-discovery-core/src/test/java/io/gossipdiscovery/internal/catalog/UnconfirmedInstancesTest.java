@@ -163,6 +163,51 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
+    void aMereSuspectIsCheckedOnlyAfterALookup() {
+        isCalling = false;
+        set(2, MemberStatus.SUSPECT);
+        pass(A_WHILE);
+        Router.create().inBackground().route(keeper.catalog(), "orders");
+        pass(A_WHILE);
+        assertThat(checks).isZero();
+
+        keeper.catalog().route("Orders");
+        pass(STEP);
+        assertThat(checks).isOne();
+    }
+
+    @Test
+    void aLookupCountsForOneToTwoMinutes() {
+        isCalling = false;
+        set(2, MemberStatus.ALIVE);
+        set(3, MemberStatus.ALIVE);
+        called();
+        pass(Duration.ofSeconds(55));
+        set(2, MemberStatus.SUSPECT);
+        pass(STEP);
+        assertThat(checks).isOne();
+
+        set(2, MemberStatus.ALIVE);
+        pass(Duration.ofSeconds(70));
+        set(3, MemberStatus.SUSPECT);
+        pass(A_WHILE);
+        assertThat(checks).isOne();
+    }
+
+    @Test
+    void checksWhoseResultsAreLostStartAgain() {
+        set(2, MemberStatus.ALIVE);
+        set(2, MemberStatus.DEAD);
+        assertThat(keeper.advance(now)).hasSize(1);
+
+        keeper.checks().abandonRunning();
+        setPorts(Result.REFUSED, 2);
+        pass(A_MOMENT);
+
+        assertThat(keeper.catalog().services()).isEmpty();
+    }
+
+    @Test
     void deadInstancesThatAnswerRelieveAHealthyMinority() {
         set(9, MemberStatus.ALIVE);
         set(3, MemberStatus.ALIVE);
@@ -265,6 +310,7 @@ class UnconfirmedInstancesTest {
 
         for (int minute = 0; minute < 600; minute++) {
             set(2, MemberStatus.SUSPECT);
+            called();
             pass(Duration.ofSeconds(20));
             set(2, MemberStatus.ALIVE);
             pass(Duration.ofSeconds(40));
@@ -561,6 +607,7 @@ class UnconfirmedInstancesTest {
                 time.toSeconds() >= 20 && time.toMillisPart() == 0 ? Duration.ofSeconds(1) : STEP;
         for (long left = time.dividedBy(step); left > 0; left--) {
             now += step.toNanos();
+            keeper.lookups().advance(now);
             if (isCalling) {
                 balancer.foundNoInstance(now);
             }

@@ -7,6 +7,7 @@ import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
+import io.gossipdiscovery.internal.transport.PortProbe;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.model.Address;
@@ -22,7 +23,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -95,11 +95,15 @@ class DeadInstancesTest {
         }
 
         @Override
-        public TcpProbe.Result probe(PortChecks.InstanceCheck check, Duration timeout) {
-            if (check.instance().service().equals("silent")) {
-                return TcpProbe.Result.NO_REPLY;
+        public void probe(
+                PortChecks.Check check, PortProbe.Threads threads, PortProbe.Listener listener) {
+            if (check.target().host().equals("127.0.0.2")) {
+                listener.ended(TcpProbe.Result.NO_REPLY, null);
+            } else if (isStopped) {
+                listener.ended(TcpProbe.Result.REFUSED, null);
+            } else {
+                SOCKETS.probe(check, threads, listener);
             }
-            return isStopped ? TcpProbe.Result.REFUSED : SOCKETS.probe(check, timeout);
         }
     }
 }

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
 import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.history.History;
 import io.gossipdiscovery.internal.swim.Swim;
+import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.MemberMetadata;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
@@ -23,6 +26,7 @@ import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -48,7 +52,7 @@ import java.util.stream.Stream;
  * own work is counted. It has no sockets and no encryption, whose cost for each packet is constant
  * and would hide growth.
  */
-final class MeasuredNode implements Outbox, AutoCloseable {
+final class MeasuredNode implements Outbox, CatalogDriver.Host {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final NodeConfig CONFIG = NodeConfig.lan();
 
@@ -56,6 +60,9 @@ final class MeasuredNode implements Outbox, AutoCloseable {
     private static final int REPLICAS = 10;
 
     private static final int FIRST_PEER = 10;
+    private static final int DEATHS_PER_PACKET = 32;
+
+    static final int SURVIVORS = 3;
 
     /** The average cost of one operation. */
     record Cost(double allocatedBytes, double packets, double cpuMicros) {}
@@ -64,12 +71,14 @@ final class MeasuredNode implements Outbox, AutoCloseable {
 
     private final NodeId self;
     private final int instances;
-    private final NodeExecutors threads = new NodeExecutors(0);
-    private final NodeState state;
+    private final int replicas;
+    private final CatalogDriver state = new CatalogDriver(this);
+    private final History history;
     private final ProblemMonitor problems;
     private final MemberDecoder decoder;
     private final Swim swim;
     private final Queue<Sent> sent = new ArrayDeque<>();
+    private final Queue<PortChecks.InstanceCheck> checks = new ArrayDeque<>();
     private final PacketReader reader = new PacketReader(CONFIG.cluster());
     private final PacketWriter writer =
             new PacketWriter(CONFIG.cluster(), WireFormat.MAX_TCP_BYTES);
@@ -85,13 +94,12 @@ final class MeasuredNode implements Outbox, AutoCloseable {
     private long cpuNanos;
     private long receivedBytes;
 
-    private MeasuredNode(int number, int instances) {
+    private MeasuredNode(int number, int instances, int replicas) {
+        this.replicas = replicas;
         this.instances = instances;
         self = id(number);
-        state = new NodeState(self, threads, Network.SOCKETS);
         problems = new ProblemMonitor(state);
-        History history = new History(self, () -> Instant.EPOCH.plusNanos(now), () -> 0, it -> {});
-        state.recordWith(history::catalogChanged);
+        history = new History(self, () -> Instant.EPOCH.plusNanos(now), () -> 0, it -> {});
         decoder = new MemberDecoder(self.address(), List.<SwimListener>of(state, history)::forEach);
         swim =
                 new Swim(
@@ -109,7 +117,12 @@ final class MeasuredNode implements Outbox, AutoCloseable {
      * Returns a node in a cluster that has settled, whose members have this many instances each.
      */
     static MeasuredNode among(int members, int instances) {
-        MeasuredNode node = new MeasuredNode(1, instances);
+        return among(members, instances, REPLICAS);
+    }
+
+    /** Does the same as {@link #among(int, int)}, with this many members for each service. */
+    static MeasuredNode among(int members, int instances, int replicas) {
+        MeasuredNode node = new MeasuredNode(1, instances, replicas);
         IntStream.range(1, members).forEach(it -> node.addPeer(new Message.Announcement()));
         node.run(Duration.ofMinutes(3));
         assertThat(node.state.members()).hasSize(members).allMatch(Member::isVisible);
@@ -150,22 +163,67 @@ final class MeasuredNode implements Outbox, AutoCloseable {
     /** Measures a second in which the node hears of one new member, and passes it on. */
     Cost join(int repeats) {
         Cost cost = measure(repeats, () -> addPeer(new Message.Gossip()));
-        assertThat(state.peers()).isEqualTo(peers);
+        assertThat(swim.peers()).isEqualTo(peers);
         return cost;
     }
 
     /** Returns the bytes that a new node receives until it knows all members of this one. */
     long bytesToJoin() {
-        try (MeasuredNode joining = new MeasuredNode(2, instances)) {
-            joining.partner = this;
-            partner = joining;
-            joining.handle(() -> joining.swim.setSeeds(0, List.of(self.address())));
-            while (joining.swim.viewHash() != swim.viewHash()) {
-                assertThat(Duration.ofNanos(joining.now)).isLessThan(Duration.ofMinutes(1));
-                joining.run(Duration.ofMillis(10));
-                run(Duration.ofMillis(10));
+        MeasuredNode joining = new MeasuredNode(2, instances, replicas);
+        joining.partner = this;
+        partner = joining;
+        joining.handle(() -> joining.swim.setSeeds(0, List.of(self.address())));
+        while (joining.swim.viewHash() != swim.viewHash()) {
+            assertThat(Duration.ofNanos(joining.now)).isLessThan(Duration.ofMinutes(1));
+            joining.run(Duration.ofMillis(10));
+            run(Duration.ofMillis(10));
+        }
+        return joining.receivedBytes;
+    }
+
+    /**
+     * Measures the time until the catalog has only the instances of three surviving peers. The
+     * others are killed, so their ports refuse. The survivors report the deaths in full packets.
+     */
+    Cost massLoss() {
+        allocatedBytes = 0;
+        packets = 0;
+        cpuNanos = 0;
+        int all = peers;
+        peers = SURVIVORS;
+        for (int first = SURVIVORS; first < all; first += DEATHS_PER_PACKET) {
+            for (int reporter = 0; reporter < 2; reporter++) {
+                NodeId from = id(FIRST_PEER + reporter);
+                Rumor[] reports =
+                        IntStream.range(first, Math.min(all, first + DEATHS_PER_PACKET))
+                                .mapToObj(
+                                        it ->
+                                                new Rumor.Suspect(
+                                                        id(FIRST_PEER + it),
+                                                        1,
+                                                        from,
+                                                        FailureEvidence.CONNECTION_REFUSED))
+                                .toArray(Rumor[]::new);
+                receive(TransportKind.UDP, from, new Message.Gossip(), reports);
             }
-            return joining.receivedBytes;
+            answerChecks();
+        }
+        while (!checks.isEmpty()) {
+            answerChecks();
+        }
+        assertThat(
+                        state.catalog().services().stream()
+                                .flatMap(it -> state.catalog().all(it).stream()))
+                .hasSize(SURVIVORS * instances);
+        return new Cost(allocatedBytes, packets, cpuNanos / 1e3);
+    }
+
+    /** Refuses the running checks after a round trip. Each result wakes the event loop. */
+    private void answerChecks() {
+        run(Duration.ofMillis(1));
+        for (int left = checks.size(); left > 0; left--) {
+            PortChecks.InstanceCheck check = checks.remove();
+            handle(() -> state.checked(check, TcpProbe.Result.REFUSED, now));
         }
     }
 
@@ -202,7 +260,7 @@ final class MeasuredNode implements Outbox, AutoCloseable {
         String host = id(FIRST_PEER + peer).address().host();
         List<Instance> all = new ArrayList<>();
         for (int i = 0; i < instances; i++) {
-            String service = "service-" + peer / REPLICAS + "-" + i;
+            String service = "service-" + peer / replicas + "-" + i;
             all.add(
                     Instance.of(service, "id-" + peer, host, 8000 + i)
                             .withMetadata(Map.of("value", i == 0 ? "" + version : "")));
@@ -256,7 +314,7 @@ final class MeasuredNode implements Outbox, AutoCloseable {
         cpuNanos -= THREADS.getCurrentThreadCpuTime();
         allocatedBytes -= THREADS.getCurrentThreadAllocatedBytes();
         input.run();
-        state.publish(swim, decoder);
+        state.run(now);
         problems.update(now);
         allocatedBytes += THREADS.getCurrentThreadAllocatedBytes();
         cpuNanos += THREADS.getCurrentThreadCpuTime();
@@ -288,7 +346,20 @@ final class MeasuredNode implements Outbox, AutoCloseable {
     public void closeLifeline(Address to) {}
 
     @Override
-    public void close() {
-        threads.close();
+    public List<Member> protocolMembers() {
+        return decoder.members();
+    }
+
+    @Override
+    public void start(PortChecks.Check check) {
+        checks.add((PortChecks.InstanceCheck) check);
+    }
+
+    @Override
+    public void wakeUpIn(long nanos) {} // the driver runs after each input
+
+    @Override
+    public void published(CatalogSnapshot before, CatalogSnapshot after) {
+        history.catalogChanged(before, after);
     }
 }

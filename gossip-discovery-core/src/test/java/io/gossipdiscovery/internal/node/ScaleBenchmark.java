@@ -13,10 +13,9 @@ class ScaleBenchmark {
 
     @Test
     void measure() {
-        try (MeasuredNode node = MeasuredNode.among(1_000, 1)) {
-            node.change(WARM_UP_REPEATS);
-            node.idleSecond(WARM_UP_REPEATS);
-        }
+        MeasuredNode node = MeasuredNode.among(1_000, 1);
+        node.change(WARM_UP_REPEATS);
+        node.idleSecond(WARM_UP_REPEATS);
         System.out.println(
                 "| members | idle second, CPU µs | change, CPU µs | heap, MB | join, kB |");
         IntStream.of(100, 1_000, 10_000).forEach(ScaleBenchmark::measure);
@@ -24,17 +23,16 @@ class ScaleBenchmark {
 
     private static void measure(int members) {
         long emptyHeap = usedHeap();
-        try (MeasuredNode node = MeasuredNode.among(members, 1)) {
-            node.change(REPEATS);
-            System.out.printf(
-                    Locale.ROOT,
-                    "| %,d | %.0f | %.0f | %.2f | %,d |%n",
-                    members,
-                    node.idleSecond(REPEATS).cpuMicros(),
-                    node.change(REPEATS).cpuMicros(),
-                    (usedHeap() - emptyHeap) / 1e6,
-                    node.bytesToJoin() / 1000);
-        }
+        MeasuredNode node = MeasuredNode.among(members, 1);
+        node.change(REPEATS);
+        System.out.printf(
+                Locale.ROOT,
+                "| %,d | %.0f | %.0f | %.2f | %,d |%n",
+                members,
+                node.idleSecond(REPEATS).cpuMicros(),
+                node.change(REPEATS).cpuMicros(),
+                (usedHeap() - emptyHeap) / 1e6,
+                node.bytesToJoin() / 1000);
     }
 
     private static long usedHeap() {

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.internal.node.MeasuredNode.Cost;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.Arrays;
 import java.util.function.Function;
+import java.util.function.IntToDoubleFunction;
 
 /**
  * While nothing changes, a node's work does not depend on the size of the cluster. When something
@@ -37,6 +40,27 @@ class WorkFollowsChangeTest {
         assertGrowth(MeasuredNode.among(20, 100), it -> it.change(10), 2, 1.2);
     }
 
+    @ParameterizedTest(name = "{0} instances on each member, {1} members for each service")
+    @CsvSource({"1, 10", "16, 10", "16, 1000", "100, 1", "1, 10000"})
+    void aLossCostsInProportionToItsSize(int instances, int replicas) {
+        IntToDoubleFunction bytes =
+                lost ->
+                        MeasuredNode.among(
+                                        1 + MeasuredNode.SURVIVORS + lost / instances,
+                                        instances,
+                                        replicas)
+                                .massLoss()
+                                .allocatedBytes();
+        bytes.applyAsDouble(400); // loads the classes
+
+        // The smaller loss comes last, so that it is the one to gain from the compiler's progress.
+        double large = bytes.applyAsDouble(1600);
+        double small = bytes.applyAsDouble(400);
+
+        System.out.printf("%.1f MB for 1,600, %.1f MB for 400%n", large / 1e6, small / 1e6);
+        assertThat(large / small).as("ratio of allocated bytes").isLessThanOrEqualTo(5);
+    }
+
     /**
      * Compares a node with one among 20 members. The two alternate, and the median counts, because
      * the compiler removes allocations while the test runs.
@@ -46,20 +70,18 @@ class WorkFollowsChangeTest {
             Function<MeasuredNode, Cost> operation,
             double maxBytes,
             double maxPackets) {
-        try (large;
-                MeasuredNode small = MeasuredNode.among(20, 1)) {
-            double[] bytes = new double[ROUNDS];
-            double[] packets = new double[ROUNDS];
-            for (int round = 0; round < ROUNDS; round++) {
-                Cost few = operation.apply(small);
-                Cost many = operation.apply(large);
-                bytes[round] = many.allocatedBytes() / few.allocatedBytes();
-                packets[round] = many.packets() / few.packets();
-            }
-            System.out.printf("Ratios: bytes %.2f, packets %.2f%n", median(bytes), median(packets));
-            assertThat(median(bytes)).as("ratio of allocated bytes").isLessThanOrEqualTo(maxBytes);
-            assertThat(median(packets)).as("ratio of packets").isLessThanOrEqualTo(maxPackets);
+        MeasuredNode small = MeasuredNode.among(20, 1);
+        double[] bytes = new double[ROUNDS];
+        double[] packets = new double[ROUNDS];
+        for (int round = 0; round < ROUNDS; round++) {
+            Cost few = operation.apply(small);
+            Cost many = operation.apply(large);
+            bytes[round] = many.allocatedBytes() / few.allocatedBytes();
+            packets[round] = many.packets() / few.packets();
         }
+        System.out.printf("Ratios: bytes %.2f, packets %.2f%n", median(bytes), median(packets));
+        assertThat(median(bytes)).as("ratio of allocated bytes").isLessThanOrEqualTo(maxBytes);
+        assertThat(median(packets)).as("ratio of packets").isLessThanOrEqualTo(maxPackets);
     }
 
     private static double median(double[] values) {

@@ -109,7 +109,7 @@ class ProblemTrackerTest {
     void aFallbackIsReportedInPlaceOfTheLastResortWhileItGetsCalls() {
         run(1);
         lose(1);
-        balancers.add(new NamedBalancer("orders", balancer, any -> true, () -> true));
+        balancers.add(new NamedBalancer("orders", balancer, (check, failure) -> true, () -> true));
 
         call(12, 1, () -> Outcome.SUCCESS);
         assertThat(problems).extracting(Problem::kind).containsExactly(FALLBACK);

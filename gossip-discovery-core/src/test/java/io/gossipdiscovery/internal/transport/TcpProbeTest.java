@@ -2,8 +2,6 @@ package io.gossipdiscovery.internal.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
-
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 
 import org.junit.jupiter.api.Test;
@@ -34,26 +32,6 @@ class TcpProbeTest {
                     .isEqualTo(Result.ACCEPTED);
             assertThat(TcpProbe.once(LOOPBACK.getHostAddress(), client.getLocalPort(), PATIENT))
                     .isEqualTo(Result.REFUSED);
-        }
-    }
-
-    @Test
-    void aProgramThatTakesNoConnectionHasStalled() throws IOException {
-        String host = LOOPBACK.getHostAddress();
-        try (ServerSocket frozen = new ServerSocket(0, 5, LOOPBACK)) {
-            assertThat(
-                            TcpProbe.ofProgram(
-                                    host, frozen.getLocalPort(), false, Duration.ofSeconds(1)))
-                    .isEqualTo(Result.STALLED);
-        }
-
-        HttpServer running = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
-        running.start();
-        try {
-            assertThat(TcpProbe.ofProgram(host, running.getAddress().getPort(), false, PATIENT))
-                    .isEqualTo(Result.ACCEPTED);
-        } finally {
-            running.stop(0);
         }
     }
 

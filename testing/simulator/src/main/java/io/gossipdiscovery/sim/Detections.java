@@ -75,7 +75,10 @@ public final class Detections {
         if (generation.hasEnded() || generation.isLeaving()) {
             return Detection.Kind.CORRECT;
         }
-        if (!member.isRunning() || !world.network().isOpen(node.index(), member.index())) {
+        if (!member.isRunning()
+                || member.isOverloaded()
+                || node.isOverloaded()
+                || !world.network().isOpen(node.index(), member.index())) {
             generation.suspectedWhileUnreachable(after.incarnation());
             return Detection.Kind.UNREACHABLE;
         }

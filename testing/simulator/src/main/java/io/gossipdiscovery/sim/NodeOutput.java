@@ -1,8 +1,6 @@
 package io.gossipdiscovery.sim;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.catalog.CatalogKeeper;
-import io.gossipdiscovery.internal.catalog.PortChecks;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Message;
@@ -10,7 +8,6 @@ import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
-import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.Address;
@@ -20,11 +17,11 @@ import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Visibility;
 import io.gossipdiscovery.sim.history.ProcessEvents;
 import io.gossipdiscovery.sim.history.ProcessQuestions;
-import io.gossipdiscovery.sim.runtime.SimAddresses;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -38,7 +35,8 @@ final class NodeOutput implements Outbox, MemberListener {
     private final ProcessQuestions questions = new ProcessQuestions();
     private final Set<Reason> reasons = new HashSet<>();
     private final Set<NodeId> failedProbes = new HashSet<>();
-    private final CatalogKeeper keeper = new CatalogKeeper();
+    private final SimCatalog catalog;
+    private final List<MemberListener> listeners = new ArrayList<>();
     private long rejections;
     private boolean isRejoining;
     private boolean hasLeft;
@@ -46,6 +44,8 @@ final class NodeOutput implements Outbox, MemberListener {
     NodeOutput(SimWorld world, SimNode node) {
         this.world = world;
         this.node = node;
+        this.catalog = new SimCatalog(world, node, this);
+        listeners.add(catalog.driver);
         this.waits = new VisibilityWaits(world, node);
         this.events = world.events().start(node.generation().id(), world.nowNanos());
     }
@@ -62,27 +62,16 @@ final class NodeOutput implements Outbox, MemberListener {
         return questions;
     }
 
-    /**
-     * Returns the catalog, which follows the members whenever a test looks. The port of an instance
-     * counts as open unless its node's machine refuses connections.
-     */
     Catalog catalog() {
-        long now = world.nowNanos();
-        keeper.update(node.members(), now);
-        List<PortChecks.Check> checks;
-        while (!(checks = keeper.advance(now)).isEmpty()) {
-            checks.forEach(it -> check((PortChecks.InstanceCheck) it, now));
-        }
-        return keeper.catalog();
+        return catalog.latest();
     }
 
-    private void check(PortChecks.InstanceCheck check, long now) {
-        boolean isRefused =
-                check.node()
-                        .map(it -> SimAddresses.node(it.address(), world.nodes().size()))
-                        .filter(it -> world.node(it).refusesConnections())
-                        .isPresent();
-        keeper.checked(check, isRefused ? TcpProbe.Result.REFUSED : TcpProbe.Result.ACCEPTED, now);
+    void listen(MemberListener listener) {
+        listeners.add(listener);
+    }
+
+    void iterationEnded() {
+        catalog.iterationEnded();
     }
 
     boolean isRejoining() {
@@ -109,7 +98,14 @@ final class NodeOutput implements Outbox, MemberListener {
 
     private void send(TransportKind transport, Address to, ByteBuffer packet) {
         world.invariants().checkPacket(node, transport, packet.remaining());
-        world.network().send(transport, node.index(), to, packet);
+        if (node.cpu().isLimited()) {
+            // The protocol reuses its buffer.
+            ByteBuffer copy =
+                    ByteBuffer.allocate(packet.remaining()).put(packet.duplicate()).flip();
+            node.cpu().output(() -> world.network().send(transport, node.index(), to, copy));
+        } else {
+            world.network().send(transport, node.index(), to, packet);
+        }
     }
 
     @Override
@@ -131,7 +127,8 @@ final class NodeOutput implements Outbox, MemberListener {
             world.invariants().checkReason(node, before, after, reasons);
         }
         world.memberChanged(node, before, after);
-        node.changed();
+        node.cpu().countStep();
+        listeners.forEach(it -> it.memberChanged(before, after));
         if (after != null && after.status() == MemberStatus.LEFT && after.id().equals(node.id())) {
             node.members().stream()
                     .filter(member -> member.status().isLive())
@@ -171,6 +168,7 @@ final class NodeOutput implements Outbox, MemberListener {
     @Override
     public void generationChanged(NodeId before, NodeId after) {
         world.generationChanged(node, before, after);
+        listeners.forEach(it -> it.generationChanged(before, after));
     }
 
     @Override
@@ -210,7 +208,7 @@ final class NodeOutput implements Outbox, MemberListener {
     @Override
     public void rejoinChanged(boolean isRejoining) {
         this.isRejoining = isRejoining;
-        node.changed();
+        listeners.forEach(it -> it.rejoinChanged(isRejoining));
         note("rejoining", isRejoining);
     }
 

@@ -134,6 +134,15 @@ public final class SimCluster {
         command(() -> world.node(node).pause());
     }
 
+    /**
+     * Limits the CPU time of a node's present process: reading an input, changing a member, sending
+     * a packet and starting a check each take this long. Zero ends the limit.
+     */
+    public void limitCpu(int node, Duration perStep) {
+        world.trace().note(node, "CPU time for a step", perStep);
+        node(node).cpu().setStepNanos(perStep.toNanos());
+    }
+
     /** Suspends a machine, like a closed laptop: nothing answers, and its monotonic clock stops. */
     public void sleep(int node) {
         command(() -> world.node(node).sleep());

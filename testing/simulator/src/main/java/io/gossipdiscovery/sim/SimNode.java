@@ -1,7 +1,9 @@
 package io.gossipdiscovery.sim;
 
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -76,7 +78,7 @@ public final class SimNode implements Host {
     @SuppressWarnings("NullAway.Init")
     private SimClocks clocks;
 
-    private Runnable changeListener = () -> {};
+    private SimCpu cpu;
     private boolean isLeaving;
     private long nextWakeUpNanos = NEVER;
     private long lastWakeUpNanos = NEVER;
@@ -87,6 +89,7 @@ public final class SimNode implements Host {
         this.index = index;
         this.config = config;
         this.random = random;
+        this.cpu = new SimCpu(world, this);
     }
 
     public int index() {
@@ -160,13 +163,18 @@ public final class SimNode implements Host {
         return output.isRejoining();
     }
 
-    /** Runs a listener in the middle of each change of the members. It may only schedule work. */
-    public void onChange(Runnable listener) {
-        changeListener = listener;
+    /** Passes the changes of the present process's members on. It may only schedule work. */
+    public void listen(MemberListener listener) {
+        output.listen(listener);
     }
 
-    void changed() {
-        changeListener.run();
+    SimCpu cpu() {
+        return cpu;
+    }
+
+    /** Whether the process cannot keep up, so that it may rightly be taken for dead. */
+    boolean isOverloaded() {
+        return cpu.isLimited();
     }
 
     /** The catalog that an application on this node would see. */
@@ -297,6 +305,7 @@ public final class SimNode implements Host {
         brokenLifelines.clear();
         protocol.advance(clocks.nanos());
         inputHandled();
+        cpu.proceed();
     }
 
     void leave() {
@@ -329,12 +338,23 @@ public final class SimNode implements Host {
             inbox.add(packet);
             return true;
         }
-        if (state != State.RUNNING) {
+        if (state != State.RUNNING
+                || packet.transport() == TransportKind.UDP
+                        && cpu.waitingInputs() >= INBOX_PACKETS) {
             return false;
         }
-        read(packet);
-        inputHandled();
+        input(() -> read(packet));
         return true;
+    }
+
+    /** Handles an input of the running process, at once unless its CPU time is limited. */
+    void input(Runnable work) {
+        if (cpu.isLimited()) {
+            cpu.input(work);
+        } else {
+            work.run();
+            inputHandled();
+        }
     }
 
     private void read(SimPacket packet) {
@@ -348,16 +368,14 @@ public final class SimNode implements Host {
     @Override
     public void tcpAccepted(@Nullable Object process, Address by) {
         if (state == State.RUNNING && process == protocol) {
-            protocol.tcpAccepted(clocks.nanos(), by);
-            inputHandled();
+            input(() -> protocol.tcpAccepted(clocks.nanos(), by));
         }
     }
 
     @Override
     public void tcpRefused(@Nullable Object process, Address by) {
         if (state == State.RUNNING && process == protocol) {
-            protocol.tcpRefused(clocks.nanos(), by);
-            inputHandled();
+            input(() -> protocol.tcpRefused(clocks.nanos(), by));
         }
     }
 
@@ -366,8 +384,7 @@ public final class SimNode implements Host {
         if (isAlive() && !isRunning()) {
             brokenLifelines.add(lifeline);
         } else if (state == State.RUNNING) {
-            readBrokenLifeline(lifeline);
-            inputHandled();
+            input(() -> readBrokenLifeline(lifeline));
         }
     }
 
@@ -383,6 +400,15 @@ public final class SimNode implements Host {
             return; // scheduled for an earlier deadline, or for another process
         }
         nextWakeUpNanos = NEVER;
+        if (cpu.isLimited()) {
+            cpu.timersDue();
+        } else {
+            runTimers();
+            inputHandled();
+        }
+    }
+
+    void runTimers() {
         if (protocol.nextDeadlineNanos() <= clocks.nanos()) {
             wakeUps = lastWakeUpNanos == world.nowNanos() ? wakeUps + 1 : 0;
             lastWakeUpNanos = world.nowNanos();
@@ -390,15 +416,20 @@ public final class SimNode implements Host {
             world.trace().note(index, "wakes up", "");
             protocol.advance(clocks.nanos());
         }
-        inputHandled();
     }
 
-    /** After each input: stops the process if it has left, or schedules its next wake-up. */
-    private void inputHandled() {
+    /** After each input: stops the process if it has left, or ends the iteration. */
+    void inputHandled() {
         if (output.hasLeft()) {
             stop(State.LEFT, "stops");
-            return;
+        } else {
+            endIteration();
         }
+    }
+
+    /** Updates the catalog, and schedules the next wake-up. */
+    void endIteration() {
+        output.iterationEnded();
         long deadline = protocol.nextDeadlineNanos();
         if (deadline == NEVER) {
             return;
@@ -414,6 +445,7 @@ public final class SimNode implements Host {
         state = next;
         nextWakeUpNanos = NEVER;
         generation.ended(world.nowNanos());
+        cpu = new SimCpu(world, this);
         inbox.clear();
         brokenLifelines.clear();
         world.network().lifelines().processEnded(index);

@@ -21,6 +21,7 @@ import java.util.function.IntFunction;
 public final class SimSetup {
     private final int nodes;
     private long seed = 1;
+    private boolean hasLiveCatalogs;
     private String scenario = "unnamed";
     private IntFunction<NodeConfig> config;
     private IntFunction<int[]> seeds = node -> new int[] {0};
@@ -95,6 +96,16 @@ public final class SimSetup {
     /** Encrypts all packets. */
     public SimSetup encrypted() {
         return protocol(new EncryptedSwim());
+    }
+
+    /** Lets each node keep its catalog up to date and check ports, even if no test looks. */
+    public SimSetup liveCatalogs() {
+        hasLiveCatalogs = true;
+        return this;
+    }
+
+    boolean hasLiveCatalogs() {
+        return hasLiveCatalogs;
     }
 
     /** Prints a line for everything that happens, as {@code -Dsim.trace=true} does. */

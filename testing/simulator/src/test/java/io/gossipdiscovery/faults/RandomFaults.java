@@ -52,7 +52,13 @@ public final class RandomFaults {
         }
         kinds.add(this::register);
         SplittableRandom more = new SplittableRandom(seed ^ 0x51ee9);
-        for (Runnable kind : List.<Runnable>of(this::sleep, this::moveWallClock, this::nat)) {
+        for (Runnable kind :
+                List.<Runnable>of(
+                        this::sleep,
+                        this::moveWallClock,
+                        this::nat,
+                        this::overload,
+                        this::loseMany)) {
             if (more.nextInt(4) == 0) {
                 kinds.add(kind);
             }
@@ -75,6 +81,7 @@ public final class RandomFaults {
         cluster.network().setQuality(LinkQuality.calm());
         for (int i = 0; i < cluster.size(); i++) {
             SimNode node = cluster.node(i);
+            cluster.limitCpu(i, Duration.ZERO);
             if (node.isAlive() && !node.isRunning()) {
                 cluster.resume(i);
             }
@@ -137,6 +144,27 @@ public final class RandomFaults {
         int node = any();
         for (int i = 0; i < 20; i++) {
             cluster.in(Duration.ofMillis(300L * i), () -> pause(node, 200));
+        }
+    }
+
+    /** Some or all nodes get far too little CPU time for a while. */
+    private void overload() {
+        double share = random.nextBoolean() ? 1 : random.nextDouble();
+        Duration time = Duration.ofMillis(random.nextInt(1000, 30_000));
+        for (int i = 0; i < cluster.size(); i++) {
+            int node = i;
+            if (random.nextDouble() < share) {
+                cluster.limitCpu(node, Duration.ofMillis(random.nextInt(1, 100)));
+                cluster.in(time, () -> cluster.limitCpu(node, Duration.ZERO));
+            }
+        }
+    }
+
+    /** Up to half of the nodes end at once, with or without their machines. */
+    private void loseMany() {
+        Runnable end = random.nextBoolean() ? this::crash : this::kill;
+        for (int left = cluster.size() / 2; left > 0; left--) {
+            end.run();
         }
     }
 

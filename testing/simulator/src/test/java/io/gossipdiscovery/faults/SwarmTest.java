@@ -24,7 +24,8 @@ class SwarmTest {
                 SimCluster.of(random.nextInt(3, 17))
                         .seed(seed)
                         .scenario("random faults")
-                        .seeds(0, 1);
+                        .seeds(0, 1)
+                        .liveCatalogs();
         SimCluster cluster = (seed % 2 == 0 ? setup.encrypted() : setup).build();
         cluster.startAll();
         RandomFaults faults = new RandomFaults(cluster, seed);

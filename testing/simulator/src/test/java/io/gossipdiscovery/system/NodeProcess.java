@@ -1,14 +1,14 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
-import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.HeldInstances;
 import io.gossipdiscovery.diagnostics.JoinStatus;
-import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.HeldInstanceClaims;
 import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.catalog.records.RecordCodec;
+import io.gossipdiscovery.internal.node.CatalogDriver;
 import io.gossipdiscovery.internal.node.JoinTracker;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
@@ -23,6 +23,8 @@ import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.sim.SimNode;
 import io.gossipdiscovery.sites.internal.link.Scheduler;
+
+import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +41,7 @@ import java.util.stream.IntStream;
  * One process with a node. It connects the protocol, the catalog and the held instances as a real
  * node does, and its timers stand still while it is paused.
  */
-final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
+final class NodeProcess implements ClusterNode, HeldInstances, Scheduler, CatalogDriver.Host {
     private static final long SLOW_TICK_MILLIS = 1000;
 
     final World world;
@@ -50,7 +52,7 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
     final Map<String, Integer> acceptedChecks = new HashMap<>();
 
     private final SimNode node;
-    private final CatalogKeeper keeper = new CatalogKeeper();
+    private final CatalogDriver driver = new CatalogDriver(this);
     private final HeldInstanceClaims claims = new HeldInstanceClaims(RecordCodec::size);
     private final Map<String, SiteLink> links = new TreeMap<>();
     private final Map<ProblemKind, Optional<String>> problems = new HashMap<>();
@@ -58,10 +60,8 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
     private final List<Runnable> missed = new ArrayList<>();
     private final int[] firstSeeds;
 
-    private List<Member> members = List.of();
-    private Catalog notified = keeper.catalog();
-    private final JoinTracker join = new JoinTracker(() -> members, this::seeds, false);
-    private boolean isCopying;
+    private final JoinTracker join = new JoinTracker(driver::members, this::seeds, false);
+    private boolean isRunScheduled;
     private Subscription nextAdvance = () -> {};
     private boolean isAnnouncing;
 
@@ -72,9 +72,11 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
         node = world.cluster.node(index);
         host = node.address().host();
         world.cluster.start(index, instances);
-        node.onChange(this::membersChanged);
-        copyMembers();
+        node.listen(driver);
+        node.listen(new RunAfterChanges());
+        driver.run(nanoTime());
         every(SLOW_TICK_MILLIS, () -> announceIf(claims.expire(nanoTime())));
+        every(SLOW_TICK_MILLIS, this::run); // a real node wakes up for each probe
     }
 
     boolean isAlive() {
@@ -134,51 +136,69 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
         schedule(time.toMillis(), () -> listener.accept(result));
     }
 
-    private void membersChanged() {
-        if (!isCopying) {
-            isCopying = true;
-            schedule(0, this::copyMembers);
+    /** Ends the iteration of the event loop after the protocol has returned. */
+    private final class RunAfterChanges implements MemberListener {
+        @Override
+        public void memberChanged(@Nullable Member before, @Nullable Member after) {
+            runSoon();
+        }
+
+        @Override
+        public void rejoinChanged(boolean isRejoining) {
+            runSoon();
         }
     }
 
-    private void copyMembers() {
-        isCopying = false;
-        if (!node.isRejoining()) {
-            members = node.members();
-            keeper.update(members, nanoTime());
-            advance();
+    private void runSoon() {
+        if (!isRunScheduled) {
+            isRunScheduled = true;
+            schedule(0, this::run);
         }
+    }
+
+    private void run() {
+        isRunScheduled = false;
+        driver.run(nanoTime());
     }
 
     List<PortChecks.NamedBalancer> balancers() {
-        return keeper.checks().balancers();
+        return driver.balancers();
     }
 
-    /** Starts the port checks that are due. */
-    void advance() {
-        keeper.advance(nanoTime()).forEach(this::start);
-        notifyWatchers();
+    /** Starts the port checks that a load balancer has asked for. */
+    void startChecks() {
+        driver.balancersChanged();
+        run();
+    }
+
+    @Override
+    public List<Member> protocolMembers() {
+        return node.members();
+    }
+
+    @Override
+    public void wakeUpIn(long nanos) {
         nextAdvance.close();
-        keeper.waitNanos()
-                .ifPresent(it -> nextAdvance = schedule((it + 999_999) / 1_000_000, this::advance));
+        nextAdvance = schedule((nanos + 999_999) / 1_000_000, this::run);
     }
 
-    private void start(PortChecks.Check check) {
+    @Override
+    public void start(PortChecks.Check check) {
+        String to = check.target().host();
         if (check instanceof PortChecks.InstanceCheck it) {
             probe(
-                    it.instance().host(),
+                    to,
                     PortChecks.TIMEOUT,
                     result -> {
                         if (result == Result.ACCEPTED) {
-                            acceptedChecks.merge(it.instance().host(), 1, Integer::sum);
+                            acceptedChecks.merge(to, 1, Integer::sum);
                         }
-                        if (keeper.checked(it, result, nanoTime())) {
-                            advance();
-                        }
+                        driver.checked(it, result, nanoTime());
+                        runSoon();
                     });
         } else if (check instanceof PortChecks.BalancerCheck it) {
             connect(
-                    it.request().target().host(),
+                    to,
                     TcpProbe.USUAL_TIMEOUT,
                     result -> {
                         it.source()
@@ -188,16 +208,16 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
                                         SimCaller.failureOf(result),
                                         it.startNanos(),
                                         nanoTime());
-                        keeper.checks().end(it, result == Result.ACCEPTED);
-                        advance();
+                        driver.checked(it, result == Result.ACCEPTED);
+                        runSoon();
                     });
         }
     }
 
-    private void notifyWatchers() {
-        if (notified != keeper.catalog()) {
-            notified = keeper.catalog();
-            announceIf(claims.dropOutdated(keeper.catalog(), self()));
+    @Override
+    public void published(CatalogSnapshot before, CatalogSnapshot after) {
+        if (before != after) {
+            announceIf(claims.dropOutdated(after, self()));
             watchers.forEach(Runnable::run);
         }
     }
@@ -253,12 +273,12 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
 
     @Override
     public List<Member> members() {
-        return members;
+        return driver.members();
     }
 
     @Override
     public CatalogSnapshot catalog() {
-        return keeper.catalog();
+        return driver.catalog();
     }
 
     @Override
@@ -273,7 +293,7 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
 
     @Override
     public JoinStatus joinStatus() {
-        if (!isCopying) {
+        if (!isRunScheduled) {
             join.update(node.expectsMembers(), node.hasViewOfPeer());
         }
         return join.status();
@@ -299,7 +319,7 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
 
     @Override
     public void hold(Instance instance, Holding holding) {
-        announceIf(claims.hold(instance, holding, keeper.catalog(), self()));
+        announceIf(claims.hold(instance, holding, driver.catalog(), self()));
     }
 
     @Override
@@ -309,12 +329,12 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler {
 
     @Override
     public void withdraw(Instance.Key key) {
-        announceIf(claims.withdraw(key, keeper.catalog(), self(), nanoTime()));
+        announceIf(claims.withdraw(key, driver.catalog(), self(), nanoTime()));
     }
 
     @Override
     public Optional<Instance> get(Instance.Key key) {
-        return claims.get(key, keeper.catalog(), self());
+        return claims.get(key, driver.catalog(), self());
     }
 
     @Override

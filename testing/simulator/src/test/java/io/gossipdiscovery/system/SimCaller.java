@@ -84,7 +84,7 @@ final class SimCaller {
         tried.add(Target.of(program.instance));
         failure.ifPresentOrElse(it -> call.end(it, now), () -> call.end(outcomeOf(program), now));
         if (failure.isPresent()) {
-            process.advance();
+            process.startChecks();
         }
         return Optional.of(program).filter(any -> failure.isEmpty());
     }

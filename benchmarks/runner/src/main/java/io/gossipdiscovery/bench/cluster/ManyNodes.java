@@ -7,6 +7,7 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.network.RealCluster;
@@ -98,6 +99,12 @@ final class ManyNodes {
             RealCluster.pause(START_PAUSE);
         }
         return nodes.size();
+    }
+
+    /** Starts a node with the default settings and a key. Node 0 is the seed. */
+    static GossipDiscovery startNode(int number, SwimListener... listeners) {
+        NodeConfig config = NodeConfig.lan().key(KEY).seeds(HOST + ":" + SEED_PORT);
+        return RunningNode.start(config.bind(HOST, SEED_PORT + number), listeners);
     }
 
     private static NodeConfig tunedFor(int clusterSize) {

@@ -4,8 +4,6 @@ import com.sun.management.ThreadMXBean;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bench.report.Benchmark;
-import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.network.RealCluster;
 
@@ -71,12 +69,7 @@ public final class NodeAllocation {
     }
 
     private static GossipDiscovery start(int number, int instances) {
-        GossipDiscovery node =
-                RunningNode.start(
-                        NodeConfig.lan()
-                                .key(ManyNodes.KEY)
-                                .seeds(ManyNodes.HOST + ":" + ManyNodes.SEED_PORT)
-                                .bind(ManyNodes.HOST, ManyNodes.SEED_PORT + number));
+        GossipDiscovery node = ManyNodes.startNode(number);
         IntStream.range(0, instances).forEach(it -> node.register(instance(number, it)));
         RealCluster.pause(Duration.ofMillis(30));
         return node;

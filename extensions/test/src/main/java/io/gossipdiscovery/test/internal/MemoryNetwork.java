@@ -6,13 +6,13 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
+import io.gossipdiscovery.internal.transport.PortProbe;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.model.Address;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,10 +52,16 @@ public final class MemoryNetwork {
         }
 
         @Override
-        public TcpProbe.Result probe(PortChecks.InstanceCheck check, Duration timeout) {
-            return check.node().map(it -> at(it.address()).isPresent()).orElse(true)
-                    ? TcpProbe.Result.ACCEPTED
-                    : TcpProbe.Result.REFUSED;
+        public void probe(
+                PortChecks.Check check, PortProbe.Threads threads, PortProbe.Listener listener) {
+            if (check instanceof PortChecks.InstanceCheck it) {
+                boolean isRunning =
+                        it.node().map(node -> at(node.address()).isPresent()).orElse(true);
+                listener.ended(
+                        isRunning ? TcpProbe.Result.ACCEPTED : TcpProbe.Result.REFUSED, null);
+            } else {
+                Network.super.probe(check, threads, listener); // calls use real sockets
+            }
         }
     }
 

@@ -17,16 +17,15 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * Remembers the service instances that stopped, crashed or were deregistered in the last hour, even
@@ -62,28 +61,35 @@ final class EndedInstances {
      * The instances that have stopped or were deregistered, in the order in which this node noticed
      * it.
      */
-    private final List<EndedInstance> ended = new ArrayList<>();
+    private final Map<Identity, EndedInstance> ended = new LinkedHashMap<>();
 
     /** The number of entries in {@link #ended}, by {@link Instance.Key#service}. */
     private final Map<String, Integer> counts = new HashMap<>();
 
-    /**
-     * Returns the instances that stopped or were deregistered in the last hour and have not come
-     * back, oldest first.
-     */
-    List<EndedInstance> list(Instant now) {
-        expire(now);
-        if (ended.isEmpty()) {
-            return List.of();
+    /** A copy that readers evaluate without the lock, for which the event loop would wait. */
+    record Copy(List<EndedInstance> ended, List<Member> running) {
+
+        /**
+         * Returns the instances that stopped or were deregistered in the last hour and have not
+         * come back, oldest first.
+         */
+        List<EndedInstance> list() {
+            // Filter out instances that are running, because a new process may have registered the
+            // same instance before the old process was declared dead.
+            Set<Identity> live = new HashSet<>();
+            running.forEach(member -> member.instances().forEach(it -> live.add(Identity.of(it))));
+            return ended.stream()
+                    .filter(it -> !live.contains(Identity.of(it.instance())))
+                    .sorted(Comparator.comparing(EndedInstance::at))
+                    .toList();
         }
-        // Filter out instances that are running, because a new process may have registered the same
-        // instance before the old process was declared dead.
-        Set<Identity> live = new HashSet<>();
-        running.values().forEach(member -> live.addAll(identities(member)));
-        return ended.stream()
-                .filter(it -> !live.contains(Identity.of(it.instance())))
-                .sorted(Comparator.comparing(EndedInstance::at))
-                .toList();
+    }
+
+    Copy copy(Instant now) {
+        expire(now);
+        return new Copy(
+                List.copyOf(ended.values()),
+                ended.isEmpty() ? List.of() : List.copyOf(running.values()));
     }
 
     /**
@@ -121,7 +127,7 @@ final class EndedInstances {
      * are recorded as stopped, and the records of those in {@code added} are removed.
      */
     void heldChanged(List<CatalogEntry> gone, List<CatalogEntry> added, Instant now) {
-        remove(identities(added.stream().map(CatalogEntry::instance).toList()));
+        added.forEach(it -> remove(Identity.of(it.instance())));
         for (CatalogEntry it : gone.subList(0, Math.min(gone.size(), MAX_INSTANCES))) {
             Cause cause = it.isAnnounced() ? Cause.DEREGISTERED : Cause.UNKNOWN;
             end(it.node(), List.of(it.instance()), cause, now, null);
@@ -140,14 +146,11 @@ final class EndedInstances {
                         last == null ? List.<Instance>of() : last.instances(), after.instances());
         // Remove an instance from the list of stopped instances when it comes back. If the same
         // process registers it again, any status will do. A new process must report it as UP.
-        Set<Identity> all = identities(change.after());
-        Set<Identity> up =
-                identities(change.after().stream().filter(EndedInstances::isUp).toList());
-        if (!all.isEmpty() && !ended.isEmpty()) {
-            removeIf(
-                    it ->
-                            (it.node().equals(after.id()) ? all : up)
-                                    .contains(Identity.of(it.instance())));
+        for (Instance it : change.after()) {
+            EndedInstance end = ended.isEmpty() ? null : ended.get(Identity.of(it));
+            if (end != null && (isUp(it) || end.node().equals(after.id()))) {
+                remove(Identity.of(it));
+            }
         }
         Set<Instance.Key> kept = new HashSet<>();
         change.after().forEach(instance -> kept.add(instance.key()));
@@ -190,7 +193,7 @@ final class EndedInstances {
         }
         Instant stopBegan = now.minus(ONE_STOP);
         ended.replaceAll(
-                it ->
+                (identity, it) ->
                         it.node().equals(node) && it.at().isAfter(stopBegan)
                                 ? new EndedInstance(node, it.instance(), Cause.LEFT, it.at(), null)
                                 : it);
@@ -231,9 +234,10 @@ final class EndedInstances {
                         .map(it -> new EndedInstance(node, it, cause, at, evidence))
                         .filter(it -> !isFailedRestart(it))
                         .toList();
-        remove(identities(added.stream().map(EndedInstance::instance).toList()));
         for (EndedInstance it : added) {
-            ended.add(it);
+            Identity identity = Identity.of(it.instance());
+            remove(identity);
+            ended.put(identity, it);
             counts.merge(service(it), 1, Integer::sum);
             if (ended.size() > MAX_INSTANCES) {
                 removeOneOfLargestService();
@@ -249,14 +253,15 @@ final class EndedInstances {
     private boolean isFailedRestart(EndedInstance end) {
         return !end.isCrash()
                 && !wasUp(end.node(), end.instance())
-                && ended.stream().anyMatch(it -> it.isCrash() && service(it).equals(service(end)));
+                && ended.values().stream()
+                        .anyMatch(it -> it.isCrash() && service(it).equals(service(end)));
     }
 
     private void removeOneOfLargestService() {
         Integer most = Collections.max(counts.values());
-        for (int i = 0; i < ended.size(); i++) {
-            if (most.equals(counts.get(service(ended.get(i))))) {
-                uncount(ended.remove(i));
+        for (Map.Entry<Identity, EndedInstance> it : ended.entrySet()) {
+            if (most.equals(counts.get(service(it.getValue())))) {
+                remove(it.getKey());
                 return;
             }
         }
@@ -264,34 +269,22 @@ final class EndedInstances {
 
     private void expire(Instant now) {
         Instant first = now.minus(History.REMEMBERED);
-        removeIf(it -> it.at().isBefore(first));
+        ended.values().stream()
+                .filter(it -> it.at().isBefore(first))
+                .toList()
+                .forEach(it -> remove(Identity.of(it.instance())));
     }
 
-    private void remove(Set<Identity> instances) {
-        removeIf(it -> instances.contains(Identity.of(it.instance())));
-    }
-
-    private void removeIf(Predicate<EndedInstance> isRemoved) {
-        ended.stream().filter(isRemoved).forEach(this::uncount);
-        ended.removeIf(isRemoved);
-    }
-
-    private void uncount(EndedInstance removed) {
-        counts.computeIfPresent(service(removed), (name, count) -> count == 1 ? null : count - 1);
+    private void remove(Identity identity) {
+        EndedInstance removed = ended.remove(identity);
+        if (removed != null) {
+            counts.computeIfPresent(
+                    service(removed), (name, count) -> count == 1 ? null : count - 1);
+        }
     }
 
     private static String service(EndedInstance ended) {
         return ended.instance().key().service();
-    }
-
-    private static Set<Identity> identities(Member member) {
-        return identities(member.instances());
-    }
-
-    private static Set<Identity> identities(List<Instance> instances) {
-        Set<Identity> identities = new HashSet<>();
-        instances.forEach(instance -> identities.add(Identity.of(instance)));
-        return identities;
     }
 
     /**

@@ -120,8 +120,12 @@ public final class History implements MemberListener {
      * Returns the instances that stopped, crashed or were deregistered in the last hour, the oldest
      * first.
      */
-    public synchronized List<EndedInstance> endedInstances() {
-        return ended.list(now());
+    public List<EndedInstance> endedInstances() {
+        EndedInstances.Copy copy;
+        synchronized (this) {
+            copy = ended.copy(now());
+        }
+        return copy.list();
     }
 
     /**

@@ -68,7 +68,7 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
     public ChangePublisher(GossipNode node, ApplicationEventPublisher publisher, Router router) {
         this.node = node;
         this.publisher = publisher;
-        this.router = router.withInstancesWithoutPort();
+        this.router = router.withInstancesWithoutPort().inBackground();
     }
 
     @Override

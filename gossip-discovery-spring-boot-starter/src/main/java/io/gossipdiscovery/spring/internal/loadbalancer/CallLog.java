@@ -20,6 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
+import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -62,28 +63,32 @@ public final class CallLog {
                 new PortChecks.NamedBalancer(
                         service,
                         this.balancer,
-                        it -> check(it, instances, connection),
+                        (check, failure) -> checked(check, failure, instances, connection),
                         instances::hasFallenBack);
     }
 
-    private boolean check(
-            CheckRequest request, ServiceBalancer instances, ConnectionCheck connection) {
-        long startNanos = System.nanoTime();
+    private boolean checked(
+            PortChecks.BalancerCheck check,
+            @Nullable IOException connectFailure,
+            ServiceBalancer instances,
+            ConnectionCheck connection) {
+        CheckRequest request = check.request();
         // A failed TLS handshake with one instance can trigger checks of the others. If this
         // instance does not use TLS, a handshake would always fail, so test only the TCP
         // connection.
-        boolean skipsHandshake =
+        boolean needsHandshake =
                 request.seen() == ConnectionFailure.TLS
-                        && instances.isPlaintextAmongTls(request.target());
+                        && !instances.isPlaintextAmongTls(request.target());
         Optional<ConnectionFailure> failure = Optional.of(request.seen());
         try {
-            failure =
-                    connection.check(
-                            request.target(),
-                            skipsHandshake ? ConnectionFailure.BROKEN : request.seen());
+            if (connectFailure != null) {
+                failure = ClientExceptions.failureOf(connectFailure);
+            } else if (!needsHandshake || connection.acceptsHandshake(request.target())) {
+                failure = Optional.empty();
+            }
         } finally {
             // Without a result, the check would stay urgent and be repeated without a pause.
-            balancer.checked(request, failure, startNanos, System.nanoTime());
+            balancer.checked(request, failure, check.startNanos(), System.nanoTime());
         }
         instances.checked(request.target(), failure.isEmpty());
         update();

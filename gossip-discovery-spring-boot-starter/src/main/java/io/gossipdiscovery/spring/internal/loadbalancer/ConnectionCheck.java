@@ -1,6 +1,5 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 
@@ -8,22 +7,18 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundles;
 
 import java.io.IOException;
-import java.net.BindException;
 import java.net.Socket;
-import java.nio.channels.SocketChannel;
 import java.security.NoSuchAlgorithmException;
-import java.util.Optional;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
- * Opens a test connection, without sending a request, to find out whether an instance is to blame
- * for a failed call. Thread-safe.
+ * Adds a TLS handshake to the node's check of a port, to find out whether an instance is to blame
+ * for a call that has failed during its handshake. Thread-safe.
  *
- * <p>The HTTP client's exception is not enough, because it may concern the target of a redirect, or
- * an upload that a gateway's client has aborted.
+ * <p>The HTTP client's exception is not enough, because it may concern the target of a redirect.
  */
 public final class ConnectionCheck {
     /** The read timeout during the TLS handshake. If it elapses, the handshake counts as failed. */
@@ -41,45 +36,15 @@ public final class ConnectionCheck {
     }
 
     /**
-     * Tries to connect to the instance, which blocks. No failure is reported if this machine has
-     * run out of sockets or ports, or if calls go through a proxy, because the result would say
-     * nothing about the instance.
-     *
-     * @param seen how the application's HTTP client has failed. If it is {@code TLS}, the check
-     *     includes a handshake
+     * Returns whether a TLS handshake with the instance succeeds, which blocks. The trust store of
+     * the application's HTTP clients is unknown, so each SSL bundle and the JVM's default are
+     * tried. The result is true if calls go through a proxy, because a direct connection proves
+     * nothing.
      */
-    Optional<ConnectionFailure> check(Target address, ConnectionFailure seen) {
-        if (TcpProbe.isBehindProxy(address.host(), address.port(), false)
-                || TcpProbe.isBehindProxy(address.host(), address.port(), true)) {
-            return Optional.empty();
-        }
-        try (TcpProbe probe = connect(address)) {
-            if (probe.failure().isPresent()) {
-                IOException failure = probe.failure().get();
-                return failure instanceof BindException || !canOpenSocket()
-                        ? Optional.empty()
-                        : ClientExceptions.failureOf(failure);
-            }
-        }
-        return seen != ConnectionFailure.TLS || anyHandshakeSucceeds(address)
-                ? Optional.empty()
-                : Optional.of(seen);
-    }
-
-    private static boolean canOpenSocket() {
-        try {
-            SocketChannel.open().close();
+    boolean acceptsHandshake(Target address) {
+        if (TcpProbe.isBehindProxy(address.host(), address.port(), true)) {
             return true;
-        } catch (IOException e) {
-            return false;
         }
-    }
-
-    /**
-     * Returns whether a TLS handshake with the instance succeeds. The trust store of the
-     * application's HTTP clients is unknown, so each SSL bundle and the JVM's default are tried.
-     */
-    private boolean anyHandshakeSucceeds(Target address) {
         if (bundles != null) {
             for (String name : bundles.getBundleNames()) {
                 if (handshakeSucceeds(address, bundles.getBundle(name).createSslContext())) {
@@ -95,7 +60,8 @@ public final class ConnectionCheck {
     }
 
     private static boolean handshakeSucceeds(Target address, SSLContext context) {
-        try (TcpProbe probe = connect(address)) {
+        try (TcpProbe probe =
+                new TcpProbe(address.host(), address.port(), TcpProbe.USUAL_TIMEOUT)) {
             if (probe.failure().isPresent()) {
                 return false;
             }
@@ -114,9 +80,5 @@ public final class ConnectionCheck {
         } catch (IOException e) {
             return false;
         }
-    }
-
-    private static TcpProbe connect(Target address) {
-        return new TcpProbe(address.host(), address.port(), TcpProbe.USUAL_TIMEOUT);
     }
 }

@@ -11,6 +11,7 @@ import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.CatalogCompleteness;
 import io.gossipdiscovery.bridge.internal.runtime.Datacenters;
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.internal.catalog.RecentLookups;
 import io.gossipdiscovery.model.Subscription;
 
 import java.util.HashMap;
@@ -182,6 +183,7 @@ public final class ConsulApi implements RequestHandler {
 
     private Response answer(List<String> path, Read read, ConsulQuery query) {
         requireReady();
+        RecentLookups.record(context.node().catalog(), read.snapshot);
         IndexedSnapshot snapshot = snapshots.get(query.snapshot(read.snapshot));
         if (!completeness.isComplete() && read.canWait && snapshot.entries.isEmpty()) {
             throw new HttpStatusException(

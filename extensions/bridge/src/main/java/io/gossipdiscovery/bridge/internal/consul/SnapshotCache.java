@@ -56,7 +56,7 @@ final class SnapshotCache {
 
     private record Source(String name, Route route, Set<String> lists) {}
 
-    private final Router router = Router.create();
+    private final Router router = Router.create().inBackground();
     private final Router here = router.withoutFailover();
     private final ServiceAliases tags = new ServiceAliases(ConsulTags::of);
     private final Map<String, IndexedSnapshot> lists = new HashMap<>();

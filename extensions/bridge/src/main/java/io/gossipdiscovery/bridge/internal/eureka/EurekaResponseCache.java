@@ -16,6 +16,8 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Route;
 import io.gossipdiscovery.internal.catalog.ClientView;
+import io.gossipdiscovery.internal.catalog.RecentLookups;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.netty.util.NetUtil;
@@ -57,6 +59,7 @@ final class EurekaResponseCache {
 
     private final GossipDiscovery node;
     private final DnsCache names;
+    private final Router router = Router.create().inBackground();
     private final Map<Key, Response> kept = new HashMap<>();
     private final Map<EurekaField, ServiceAliases> vips =
             Map.of(
@@ -212,6 +215,7 @@ final class EurekaResponseCache {
     }
 
     private Response keptAnswer(Key key, Supplier<Response> write) {
+        RecentLookups.record(catalog, key.kind.equals("app") ? key.name : RecentLookups.ALL);
         long start = System.nanoTime();
         Response response = kept.get(key);
         if (response == null) {
@@ -260,7 +264,7 @@ final class EurekaResponseCache {
      */
     private List<Listed> listed(Catalog from, String service) {
         remember(from);
-        Route route = from.route(service.toLowerCase(Locale.ROOT));
+        Route route = router.route(from, service.toLowerCase(Locale.ROOT));
         List<Listed> all = new ArrayList<>();
         route.entries().forEach(it -> all.add(new Listed(service, it, InstanceStatus.UP)));
         route.leftOut()

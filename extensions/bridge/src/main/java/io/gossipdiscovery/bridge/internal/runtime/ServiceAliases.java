@@ -28,7 +28,7 @@ public final class ServiceAliases {
 
     private record Names(Route route, List<String> common) {}
 
-    private final Router here = Router.create().withoutFailover();
+    private final Router here = Router.create().withoutFailover().inBackground();
     private final Map<String, Names> services = new LruMap<>(MAX_SERVICES);
     private final Function<Instance, List<String>> namesOf;
     private long catalogVersion = -1;

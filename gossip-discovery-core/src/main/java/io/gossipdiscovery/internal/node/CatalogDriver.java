@@ -1,0 +1,210 @@
+package io.gossipdiscovery.internal.node;
+
+import io.gossipdiscovery.internal.catalog.CatalogKeeper;
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
+import io.gossipdiscovery.internal.transport.TcpProbe;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The only writer of a node's catalog and member list. It collects changes of members and results
+ * of port checks, and {@link #run} applies them together.
+ *
+ * <p>This class has no clock and does no I/O, so the simulator runs it too. Any thread may read
+ * what it publishes. Only the event loop may call the other methods.
+ */
+public final class CatalogDriver implements MemberListener {
+
+    /** What the driver needs from its node. */
+    public interface Host {
+
+        /** Returns all members that the protocol knows, this node first. */
+        List<Member> protocolMembers();
+
+        /** Starts a check, and later passes its result to one of the {@code checked} methods. */
+        void start(PortChecks.Check check);
+
+        /** Asks for a call of {@link #run} after this time, instead of an earlier such request. */
+        void wakeUpIn(long nanos);
+
+        /** Called after the members or the catalog have changed. */
+        void published(CatalogSnapshot before, CatalogSnapshot after);
+    }
+
+    private final Host host;
+    private final CatalogKeeper keeper = new CatalogKeeper();
+    private final PublishedMembers members = new PublishedMembers();
+    private volatile CatalogSnapshot catalog = keeper.catalog();
+
+    /** The members that have changed since the last {@link #run}. A forgotten one is null. */
+    private Map<Address, @Nullable Member> pending = new LinkedHashMap<>();
+
+    /** Whether all members must be read again, because the protocol has started anew. */
+    private boolean needsAll = true;
+
+    private boolean isRejoining;
+
+    /** This node as its published members have it, or null before the first {@link #run}. */
+    private @Nullable Member self;
+
+    /** The instances that replace the announced ones of this node, or null if none do. */
+    private @Nullable List<Instance> registered;
+
+    /** Whether the catalog has news besides {@link #pending}. */
+    private volatile boolean hasNews;
+
+    private OptionalLong dueNanos = OptionalLong.empty();
+
+    public CatalogDriver(Host host) {
+        this.host = host;
+    }
+
+    public CatalogSnapshot catalog() {
+        return catalog;
+    }
+
+    public List<Member> members() {
+        return members.list();
+    }
+
+    Optional<Member> member(Address address) {
+        return members.at(address);
+    }
+
+    Collection<Member> membersWithProblems() {
+        return members.withProblems();
+    }
+
+    /** Returns the load balancers of this node. Any thread may change the list. */
+    public List<PortChecks.NamedBalancer> balancers() {
+        return keeper.checks().balancers();
+    }
+
+    /** Makes the next {@link #run} look for new requests of the load balancers. Thread-safe. */
+    public void balancersChanged() {
+        hasNews = true;
+    }
+
+    /** Applies what has happened since the last call, and starts the checks that are due. */
+    public void run(long nowNanos) {
+        keeper.lookups().advance(nowNanos);
+        boolean hasNewMembers = (needsAll || !pending.isEmpty()) && !isRejoining;
+        boolean isDue = dueNanos.isPresent() && nowNanos - dueNanos.getAsLong() >= 0;
+        if (!hasNewMembers && !hasNews && !isDue) {
+            return;
+        }
+        hasNews = false;
+        if (hasNewMembers) {
+            applyMembers(nowNanos);
+        }
+        List<PortChecks.Check> checks = keeper.advance(nowNanos);
+        publish(hasNewMembers);
+        OptionalLong waitNanos = keeper.waitNanos();
+        dueNanos =
+                waitNanos.isEmpty() ? waitNanos : OptionalLong.of(nowNanos + waitNanos.getAsLong());
+        waitNanos.ifPresent(host::wakeUpIn);
+        checks.forEach(host::start);
+    }
+
+    private void applyMembers(long nowNanos) {
+        if (needsAll) {
+            List<Member> all = new ArrayList<>(host.protocolMembers());
+            self = all.get(0);
+            all.set(0, withRegistered(self));
+            keeper.update(all, nowNanos);
+        } else {
+            Address own = Objects.requireNonNull(self).id().address();
+            self = Objects.requireNonNullElse(pending.get(own), self);
+            Map<Address, @Nullable Member> changes = new LinkedHashMap<>(pending);
+            changes.computeIfPresent(own, (address, it) -> withRegistered(it));
+            keeper.apply(changes, nowNanos);
+        }
+    }
+
+    /** Publishes the catalog before the members, so that it has the instances of each of them. */
+    private void publish(boolean hasNewMembers) {
+        CatalogSnapshot before = catalog;
+        catalog = keeper.catalog();
+        if (hasNewMembers) {
+            if (needsAll) {
+                members.replaceAll(host.protocolMembers());
+            } else {
+                members.apply(pending);
+            }
+            needsAll = false;
+            pending = new LinkedHashMap<>(); // clearing would keep the large table of a join
+        }
+        if (hasNewMembers || catalog != before) {
+            host.published(before, catalog);
+        }
+    }
+
+    /**
+     * Shows this node's own instances in its catalog at once. The member list follows when the rate
+     * limit allows the protocol to announce them.
+     */
+    void setRegistered(List<Instance> instances, long nowNanos) {
+        registered = instances;
+        if (self != null) {
+            keeper.apply(Map.of(self.id().address(), withRegistered(self)), nowNanos);
+            hasNews = true;
+            run(nowNanos);
+        }
+    }
+
+    private Member withRegistered(Member own) {
+        return registered == null
+                ? own
+                : own.withMetadata(own.metadata().orElseThrow().next(registered));
+    }
+
+    public void checked(PortChecks.InstanceCheck check, TcpProbe.Result result, long nowNanos) {
+        if (keeper.checked(check, result, nowNanos)) {
+            hasNews = true;
+        }
+    }
+
+    public void checked(PortChecks.BalancerCheck check, boolean hasPassed) {
+        keeper.checks().end(check, hasPassed);
+        hasNews = true;
+    }
+
+    @Override
+    public void memberChanged(@Nullable Member before, @Nullable Member after) {
+        if (!needsAll) {
+            pending.put(Objects.requireNonNullElse(after, before).id().address(), after);
+        }
+    }
+
+    @Override
+    public void generationChanged(NodeId before, NodeId after) {
+        needsAll = true;
+        keeper.checks().abandonRunning();
+        hasNews = true;
+    }
+
+    /**
+     * Freezes the members and services that the application sees while {@code isRejoining} is true.
+     * The protocol's own member list is incomplete while the node rejoins the cluster.
+     */
+    @Override
+    public void rejoinChanged(boolean isRejoining) {
+        this.isRejoining = isRejoining;
+        needsAll = true;
+    }
+}

@@ -1,0 +1,184 @@
+package io.gossipdiscovery.internal.transport;
+
+import io.gossipdiscovery.internal.transport.TcpProbe.Result;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ConnectTimeoutException;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.util.NetUtil;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * One attempt to connect to a TCP port, which sends nothing and runs on the event loop. It needs
+ * another thread only to look up a host name or to ask a proxy selector that may block.
+ *
+ * <p>If the JVM reaches the port through a proxy, a direct connection would prove nothing. The
+ * result is then {@link Result#LOCAL_ERROR}.
+ */
+public final class PortProbe extends SimpleChannelInboundHandler<Object> {
+
+    /**
+     * The threads that a probe may use.
+     *
+     * @param blocking runs the steps that may block
+     */
+    public record Threads(EventLoopThread eventLoop, Executor blocking) {}
+
+    /** Gets the result of a probe once, on any of its threads. It must not block. */
+    @FunctionalInterface
+    public interface Listener {
+
+        /**
+         * Called when the probe has ended.
+         *
+         * @param failure why the port has refused or has not replied, or null for other results
+         */
+        void ended(Result result, @Nullable IOException failure);
+    }
+
+    private final String host;
+    private final int port;
+    private final Threads threads;
+    private final Listener listener;
+    private @Nullable Channel channel;
+    private Future<?> stall = CompletableFuture.completedFuture(null);
+    private boolean awaitsProgram;
+    private boolean hasEnded;
+
+    public PortProbe(String host, int port, Threads threads, Listener listener) {
+        this.host = host;
+        this.port = port;
+        this.threads = threads;
+        this.listener = listener;
+    }
+
+    /** Checks that the port accepts a connection. */
+    public void checkPort(Duration timeout) {
+        start(() -> isBehindProxy(false) || isBehindProxy(true), timeout);
+    }
+
+    /**
+     * Connects, closes this side of the connection, and waits for the program to react, which shows
+     * that it is not frozen. That also keeps repeated probes from filling the accept queue of a
+     * busy server. The timeout applies separately to connecting and to waiting.
+     */
+    public void checkProgram(boolean isSecure, Duration timeout) {
+        awaitsProgram = true;
+        start(() -> isBehindProxy(isSecure), timeout);
+    }
+
+    private boolean isBehindProxy(boolean isSecure) {
+        return TcpProbe.isBehindProxy(host, port, isSecure);
+    }
+
+    private void start(BooleanSupplier isBehindProxy, Duration timeout) {
+        boolean isLiteral = NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
+        Executor executor =
+                isLiteral && !mayProxySelectorBlock() ? Runnable::run : threads.blocking;
+        executor.execute(
+                () -> {
+                    try {
+                        if (isBehindProxy.getAsBoolean()) {
+                            end(Result.LOCAL_ERROR, null);
+                        } else {
+                            var address = new InetSocketAddress(InetAddress.getByName(host), port);
+                            threads.eventLoop.execute(() -> connect(address, timeout));
+                        }
+                    } catch (IOException | RuntimeException e) {
+                        failed(e);
+                    }
+                });
+    }
+
+    /** The JDK's own selector reads only system properties, unless it asks the operating system. */
+    private static boolean mayProxySelectorBlock() {
+        ProxySelector selector = ProxySelector.getDefault();
+        return selector != null
+                && (selector.getClass().getClassLoader() != null
+                        || Boolean.getBoolean("java.net.useSystemProxies"));
+    }
+
+    private void connect(InetSocketAddress address, Duration timeout) {
+        try {
+            Channel opened = new Channels(threads.eventLoop.sockets()).tcp();
+            channel = opened;
+            opened.config().setConnectTimeoutMillis((int) timeout.toMillis());
+            // Registration completes at once on the event loop.
+            threads.eventLoop.loop().register(opened);
+            ChannelFuture connecting = opened.connect(address);
+            connecting.addListener(done -> connected(connecting, address, timeout));
+        } catch (IOException | RuntimeException e) {
+            failed(e);
+        }
+    }
+
+    private void connected(ChannelFuture connecting, InetSocketAddress address, Duration timeout) {
+        Channel opened = connecting.channel();
+        if (connecting.cause() instanceof ConnectTimeoutException) {
+            failed(new SocketTimeoutException("Connect timed out"));
+        } else if (!connecting.isSuccess()) {
+            failed(connecting.cause());
+        } else if (Result.ofConnection(opened.localAddress(), address) == Result.REFUSED) {
+            opened.config().setOption(ChannelOption.SO_LINGER, 0); // frees the port at once
+            failed(new ConnectException("Connection refused"));
+        } else if (awaitsProgram) {
+            opened.pipeline().addLast(this);
+            stall =
+                    threads.eventLoop.schedule(
+                            () -> end(Result.STALLED, null),
+                            timeout.toNanos(),
+                            TimeUnit.NANOSECONDS);
+            ((DuplexChannel) opened).shutdownOutput();
+        } else {
+            end(Result.ACCEPTED, null);
+        }
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, Object bytes) {
+        end(Result.ACCEPTED, null);
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        end(Result.ACCEPTED, null);
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable reset) {
+        end(Result.ACCEPTED, null);
+    }
+
+    private void failed(Throwable cause) {
+        Result result = Result.ofFailure(cause);
+        end(result, result == Result.LOCAL_ERROR ? null : (IOException) cause);
+    }
+
+    private void end(Result result, @Nullable IOException failure) {
+        if (!hasEnded) {
+            hasEnded = true;
+            stall.cancel(false);
+            if (channel != null && channel.isRegistered()) {
+                channel.close();
+            }
+            listener.ended(result, failure);
+        }
+    }
+}
