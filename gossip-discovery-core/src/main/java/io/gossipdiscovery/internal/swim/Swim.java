@@ -186,6 +186,7 @@ public final class Swim {
     /** Runs all timers that are due. */
     public void advance(long nowNanos) {
         setTime(nowNanos);
+        context.timers().wokeUp();
         isDrainingOldPackets = false;
         while (context.timers().fireNext()) {
             applyMemberChanges();

@@ -98,7 +98,8 @@ public final class FailureDetector {
         }
         long interval = context.config().nanos(PROBE_INTERVAL);
         boolean isIsolated = isolation.isIsolated();
-        startPeriodIn(isIsolated ? interval : localHealth.stretch(interval));
+        long pauseNanos = isIsolated ? interval : localHealth.stretch(interval);
+        startPeriodIn(Math.max(pauseNanos, context.timers().busyNanos()));
         boolean isSearching = isIsolated || prober.someMembersMayNotExist();
 
         if (prober.someMembersMayNotExist()) {
@@ -111,7 +112,9 @@ public final class FailureDetector {
                 prober.probe(member);
             }
         }
-        transportCheck.advance();
+        if (!context.timers().isOverloaded()) { // lost packets would look like a firewall
+            transportCheck.advance();
+        }
     }
 
     public void memberChanged(MemberChange change) {

@@ -127,6 +127,7 @@ final class Prober {
                 localHealth.worsen(); // perhaps this node is the faulty one (Lifeguard IV-A)
             }
             boolean isFrozen = probe.tcp == TcpAnswer.ACCEPTED;
+
             fail(probe, isFrozen ? FailureEvidence.FROZEN : FailureEvidence.NO_REPLY);
             return;
         }

@@ -26,6 +26,15 @@ public final class Timers {
      */
     private static final int BUSY_FACTOR = 10;
 
+    /** The process is overloaded if two wake-ups in a row are at least this late. */
+    private static final long MIN_OVERLOAD_LATENESS_NANOS = 20_000_000L;
+
+    /** An overloaded process counts as busy for its lateness multiplied by this factor. */
+    private static final int OVERLOAD_FACTOR = 100;
+
+    /** Limits that time, and so the delay with which a node notices the end of an overload. */
+    private static final long MAX_OVERLOAD_NANOS = 5_000_000_000L;
+
     /**
      * If the wall clock jumps ahead of the monotonic clock by more than this, the machine is
      * assumed to have been asleep.
@@ -36,6 +45,12 @@ public final class Timers {
     private long sequence;
     private long nowNanos;
     private long busyUntilNanos;
+
+    /** The greatest lateness since the last {@link #wokeUp}, and that of the wake-up before. */
+    private long latenessNanos;
+
+    private long earlierLatenessNanos;
+    private long overloadNanos;
 
     /**
      * The clock reading at startup, plus the total time for which the process has been paused.
@@ -82,6 +97,7 @@ public final class Timers {
         long pauseNanos = lateNanos > pauseThresholdNanos ? lateNanos : 0;
         offsetNanos += pauseNanos;
         nowNanos = Math.max(nowNanos, next - pauseNanos);
+        latenessNanos = Math.max(latenessNanos, lateNanos);
         if (lateNanos > 0) {
             long busyNanos = BUSY_FACTOR * Math.min(lateNanos, pauseThresholdNanos);
             busyUntilNanos = Math.max(busyUntilNanos, nowNanos + busyNanos);
@@ -114,12 +130,32 @@ public final class Timers {
     }
 
     /**
-     * Returns how much longer this machine counts as overloaded, or 0 if it does not. It counts as
-     * overloaded for a while after a timer has fired late. The protocol waits for this time before
-     * it gossips or gives up on a probe.
+     * Returns how much longer this machine counts as busy, or 0 if it does not. It is busy for a
+     * while after a timer has fired late, and for longer if it is overloaded. The protocol waits
+     * for this time before it gossips, starts a probe or gives up on one, and compares its view
+     * again.
      */
     public long busyNanos() {
-        return Math.max(0, busyUntilNanos - nowNanos);
+        return Math.max(overloadNanos, busyUntilNanos - nowNanos);
+    }
+
+    /**
+     * Compares the lateness of this wake-up with that of the one before. A garbage collection
+     * delays one of them, but only a lack of CPU time delays both.
+     */
+    public void wokeUp() {
+        long bothNanos = Math.min(latenessNanos, earlierLatenessNanos);
+        overloadNanos =
+                bothNanos < MIN_OVERLOAD_LATENESS_NANOS
+                        ? 0
+                        : Math.min(OVERLOAD_FACTOR * bothNanos, MAX_OVERLOAD_NANOS);
+        earlierLatenessNanos = latenessNanos;
+        latenessNanos = 0;
+    }
+
+    /** Returns whether the process is short of CPU time, rather than interrupted now and then. */
+    public boolean isOverloaded() {
+        return overloadNanos > 0;
     }
 
     /** Runs the action after the delay, unless the returned timer is canceled. */

@@ -104,7 +104,11 @@ final class MemberListCatchUp {
                 pauseNanos
                         * Math.max(SMALL_CLUSTER, ViewDigest.metadataCount(members))
                         / SMALL_CLUSTER;
-        context.timers().set(round, context.withJitter(pauseNanos), this::round);
+        context.timers()
+                .set(
+                        round,
+                        context.withJitter(Math.max(pauseNanos, context.timers().busyNanos())),
+                        this::round);
     }
 
     private void round() {
@@ -118,8 +122,8 @@ final class MemberListCatchUp {
         }
         members.join().catchUpPingSent();
         TrackedMember any = members.sample(1, member -> true).get(0);
-        // After several rounds without a reply, try a random member: the seed may be unreachable.
-        TrackedMember partner = backoff == MAX_BACKOFF ? any : joiner.firstLiveSeed().orElse(any);
+        // Leave a seed alone that has not replied. It is unreachable, or busy with other new nodes.
+        TrackedMember partner = backoff > 0 ? any : joiner.firstLiveSeed().orElse(any);
         asked = partner.id();
         sender.pingWithoutProbe(partner, false);
     }

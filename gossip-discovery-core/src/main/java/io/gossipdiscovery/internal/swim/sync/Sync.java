@@ -227,7 +227,8 @@ public final class Sync {
         context.timers()
                 .set(
                         compareAgain,
-                        Math.max(waitNanos, config.nanos(SYNC_QUIET) / 4),
+                        Math.max(waitNanos, config.nanos(SYNC_QUIET) / 4)
+                                + context.timers().busyNanos(),
                         () -> {
                             TrackedMember member = members.getLive(node);
                             if (member != null && !membership.localMember().isLeaving()) {
