@@ -76,7 +76,11 @@ final class PeerSearch {
         } else {
             threads.background().execute(() -> lookUp(found));
         }
-        engine.eventLoop().schedule(() -> warnIfAlone(engine.transport().port()), WARN_SECONDS, TimeUnit.SECONDS);
+        engine.eventLoop()
+                .schedule(
+                        () -> warnIfAlone(engine.transport().port()),
+                        WARN_SECONDS,
+                        TimeUnit.SECONDS);
     }
 
     private void lookUp(Consumer<List<Address>> found) {

@@ -163,7 +163,8 @@ final class ScenarioGenerator {
             change += Math.rint(dice.logUniform(30, 600));
             phases.add(new Condition.Phase(drawPhase(), change));
         }
-        if (dice.chance(0.3) && mayLast) { phases.add(new Condition.Phase(drawPhase(), FOR_EVER));
+        if (dice.chance(0.3) && mayLast) {
+            phases.add(new Condition.Phase(drawPhase(), FOR_EVER));
         }
         double from = change + (dice.chance(0.4) ? 0 : Math.rint(dice.uniform(-30, 60)));
         double measuredFrom = Math.max(change, from);

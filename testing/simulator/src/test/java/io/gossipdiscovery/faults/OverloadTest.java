@@ -62,18 +62,36 @@ class OverloadTest {
 
         // A node first finishes the iteration that it has begun, which may take many seconds.
         Duration time = cluster.runUntil(cluster::converged, Duration.ofSeconds(30));
-        System.out.printf(
-                "Seed %d: %d nodes recover after %s, with %d deaths%n",
-                seed,
-                size,
-                time,
-                cluster.detections().all().stream()
-                        .filter(it -> it.status() == MemberStatus.DEAD)
-                        .map(it -> it.member())
-                        .distinct()
-                        .count());
+        System.out.printf("Seed %d: %d nodes recover after %s%n", seed, size, time);
         // Those that came and went count as flapping for another minute.
         cluster.runUntil(() -> listsExactly(cluster, size), Duration.ofSeconds(90));
+    }
+
+    @RandomSeeds(2)
+    void anOverloadedNodeSendsLessUntilTheOverloadEnds(long seed) {
+        SimCluster cluster = formed(20, seed, "less under overload");
+        long usual = packetsInAMinute(cluster);
+
+        // Each node runs for 10 ms in every 200, as with a low CPU limit.
+        for (int slice = 0; slice < 300; slice++) {
+            cluster.in(
+                    Duration.ofMillis(200L * slice),
+                    () -> IntStream.range(0, 20).forEach(cluster::pause));
+            cluster.in(
+                    Duration.ofMillis(200L * slice + 190),
+                    () -> IntStream.range(0, 20).forEach(cluster::resume));
+        }
+        assertThat(packetsInAMinute(cluster)).isLessThan(usual / 2);
+
+        cluster.runFor(Duration.ofSeconds(10));
+        assertThat(packetsInAMinute(cluster)).isGreaterThan(usual * 9 / 10);
+        Scenario.assertNoDeaths(cluster);
+    }
+
+    private static long packetsInAMinute(SimCluster cluster) {
+        long before = Scenario.traffic(cluster).udpPackets();
+        cluster.runFor(Duration.ofMillis(59_999));
+        return Scenario.traffic(cluster).udpPackets() - before;
     }
 
     private static SimCluster formed(int size, long seed, String scenario) {
