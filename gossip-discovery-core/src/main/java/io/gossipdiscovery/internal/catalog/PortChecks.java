@@ -9,7 +9,6 @@ import io.gossipdiscovery.model.ServiceName;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -126,7 +125,7 @@ public final class PortChecks {
          * @param failure why the node could not connect. It is null after a success, and if the
          *     attempt says nothing about the instance, for example because calls use a proxy
          */
-        boolean checked(BalancerCheck check, @Nullable IOException failure);
+        boolean checked(BalancerCheck check, @Nullable Exception failure);
     }
 
     /** One attempt to connect. Report its end exactly once. */

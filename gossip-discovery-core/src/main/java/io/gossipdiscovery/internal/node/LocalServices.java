@@ -60,6 +60,8 @@ public final class LocalServices {
 
     private String host;
 
+    private CompletableFuture<Void> lastShown = CompletableFuture.completedFuture(null);
+
     private final Map<ProblemKind, NodeProblem> problems = new ConcurrentSkipListMap<>();
 
     /** Used only on the event loop. */
@@ -173,8 +175,12 @@ public final class LocalServices {
         return true;
     }
 
-    /** Waits for the event loop, so that the caller sees its own registration at once. */
+    /**
+     * Waits for the event loop, so that the caller sees its own registration at once. If the last
+     * wait has timed out and the event loop is still stuck, it does not wait again.
+     */
     private void showInCatalog() {
+        boolean isStuck = !lastShown.isDone();
         CompletableFuture<Void> shown = new CompletableFuture<>();
         Engine engine = supervisor.engine();
         boolean isQueued =
@@ -187,7 +193,10 @@ public final class LocalServices {
                             }
                         });
         if (isQueued && !engine.eventLoop().isCurrentThread()) {
-            Node.await(shown);
+            lastShown = shown;
+            if (!isStuck) {
+                Node.await(shown);
+            }
         }
     }
 
@@ -241,7 +250,8 @@ public final class LocalServices {
      * Announces the instances again after an internal restart of the protocol, which starts without
      * any of them.
      */
-    void publishAgain() {
+    synchronized void publishAgain() {
+        lastShown = CompletableFuture.completedFuture(null);
         isPublishing.set(false);
         publish();
         showInCatalog();

@@ -20,7 +20,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +68,7 @@ public final class CallLog {
 
     private boolean checked(
             PortChecks.BalancerCheck check,
-            @Nullable IOException connectFailure,
+            @Nullable Exception connectFailure,
             ServiceBalancer instances,
             ConnectionCheck connection) {
         CheckRequest request = check.request();
