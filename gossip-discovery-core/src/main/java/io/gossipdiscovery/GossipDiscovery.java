@@ -99,9 +99,9 @@ public interface GossipDiscovery extends AutoCloseable {
 
     /**
      * Announces an instance, or replaces the one with the same service and id. This node's {@link
-     * #catalog} shows the change when the method returns, because the method waits for the thread
-     * of the node, for at most five seconds. Rapid changes may be batched for other nodes, but a
-     * change to {@code DRAINING} is announced immediately.
+     * #catalog} shows the change when the method returns, unless the node is restarting or its
+     * thread is stuck for five seconds. Rapid changes may be batched for other nodes, but a change
+     * to {@code DRAINING} is announced immediately.
      *
      * @throws IllegalArgumentException if this node would exceed its limit of 256 instances or 64
      *     KB of instance data, if the instance runs in another site, or if it has a loopback,

@@ -29,8 +29,7 @@ import java.util.stream.Stream;
  * snapshots and the checks to run come out. Only the services that a change concerns are built
  * again.
  *
- * <p>This class only passes data between its parts. It has no clock, does no I/O and is not
- * thread-safe.
+ * <p>This class has no clock, does no I/O and is not thread-safe.
  */
 public final class CatalogKeeper {
     private static final Listing NOTHING = new Listing(List.of(), Map.of());
@@ -137,18 +136,10 @@ public final class CatalogKeeper {
             checks.sweep(peers());
             sweptNanos = nowNanos;
         }
-        // Ports whose instances have just ended need no further check.
-        if (!services.isEmpty()) {
+        if (!services.isEmpty() || ports.hasChanges() && (isBatchOver || !checks.isBusy())) {
             publish(services);
         }
-        List<PortChecks.Check> started = checks.start();
-        if (isBatchOver || !checks.isRunning()) {
-            services = ports.takeChanges();
-            if (!services.isEmpty()) {
-                publish(services);
-            }
-        }
-        return started;
+        return checks.start();
     }
 
     /** Returns in how many nanoseconds to call {@link #advance} again, if anything is pending. */
@@ -162,8 +153,8 @@ public final class CatalogKeeper {
     }
 
     /**
-     * Records the result of a check. Returns true if it is news, which {@link #advance} should
-     * apply at once.
+     * Records the result of a check. Returns true if it is news, so that {@link #advance} should be
+     * called soon.
      */
     public boolean checked(PortChecks.InstanceCheck check, Result result, long nowNanos) {
         setTime(nowNanos);

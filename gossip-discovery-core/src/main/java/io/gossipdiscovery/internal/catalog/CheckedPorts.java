@@ -39,7 +39,7 @@ final class CheckedPorts {
     /** The instances of each service whose ports are checked. No list is empty. */
     private final Map<String, List<Announcement>> byService = new HashMap<>();
 
-    /** This site has no name. A site is removed together with its last port. */
+    /** The local site has the empty key. A site is removed together with its last port. */
     private final Map<Optional<String>, SitePorts> sites = new HashMap<>();
 
     /** The services for whose ports the verdict has changed since {@link #takeChanges}. */
@@ -153,6 +153,8 @@ final class CheckedPorts {
             Port port = ports.get(it.target);
             if (port != null && port.instances.isEmpty()) {
                 remove(port);
+            } else if (port != null) {
+                refresh(port);
             }
         }
     }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -53,6 +54,11 @@ public final class PortChecks {
     /** The first pause after an accepted connection, if the service is not called. */
     private static final long FIRST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /**
+     * The longest pause after a failure, so that an instance is checked again before it expires.
+     */
+    private static final long MAX_FAILED_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(2);
+
     /** A result is stale if the next check follows later than this. */
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -71,10 +77,8 @@ public final class PortChecks {
     /** The schedules of the ports that the catalog wants to have checked. */
     private final Map<Target, Schedule> requested = new HashMap<>();
 
-    /** The schedules that the load balancers have asked for, and their requests at that time. */
+    /** The schedules that the load balancers have asked for. */
     private final List<Schedule> ofBalancers = new ArrayList<>();
-
-    private List<List<CheckRequest>> balancerRequests = List.of();
 
     /**
      * The schedules whose next check waits for its time or for a free place, the urgent ones first.
@@ -93,7 +97,9 @@ public final class PortChecks {
     private long intervalNanos = INTERVAL_NANOS;
     private long nowNanos;
     private long nextNumber;
-    private int running;
+
+    /** The checks that have started and not ended. */
+    private final Map<Check, Schedule> running = new IdentityHashMap<>();
 
     /**
      * A load balancer of this node.
@@ -125,7 +131,7 @@ public final class PortChecks {
          * @param failure why the node could not connect. It is null after a success, and if the
          *     attempt says nothing about the instance, for example because calls use a proxy
          */
-        boolean checked(BalancerCheck check, @Nullable Exception failure);
+        boolean checked(BalancerCheck check, @Nullable Throwable failure);
     }
 
     /** One attempt to connect. Report its end exactly once. */
@@ -163,13 +169,7 @@ public final class PortChecks {
      * @param owner the load balancer that asks, or the node that ran the instance, so that a new
      *     process at the address has a new schedule
      */
-    private record Key(Target target, Object owner) {
-        static Key of(Check check) {
-            return new Key(
-                    check.target(),
-                    check instanceof BalancerCheck it ? it.source : ((InstanceCheck) check).node);
-        }
-    }
+    private record Key(Target target, Object owner) {}
 
     private static final class Schedule {
         final long number;
@@ -180,7 +180,7 @@ public final class PortChecks {
         List<Announcement> instances = List.of();
         @Nullable CheckRequest request;
 
-        @Nullable Check running;
+        boolean isRunning;
         boolean isCalled;
         boolean isQueued;
         boolean isUrgent;
@@ -250,13 +250,14 @@ public final class PortChecks {
                         && request != null
                         && source.balancer.recentCalls().isInUse(nowNanos);
         boolean isNeeded = request != null;
-        for (int i = 0; i < it.instances.size(); i++) { // runs for all ports, so it has no iterator
+        // An index avoids allocating an iterator in each sweep.
+        for (int i = 0; i < it.instances.size(); i++) {
             Announcement instance = it.instances.get(i);
             isCalled |= called.contains(instance.service());
             isNeeded |=
                     isCalled || !isMereSuspect(instance) || lookups.contains(instance.service());
         }
-        boolean isQueued = isNeeded && it.running == null;
+        boolean isQueued = isNeeded && !it.isRunning;
         boolean isUrgent = request != null && request.isUrgent();
         long interval = request != null ? INTERVAL_NANOS : intervalNanos;
         long pause = isCalled ? Math.min(interval, it.pauseNanos) : it.pauseNanos;
@@ -304,7 +305,7 @@ public final class PortChecks {
         boolean hasAccepted = it.acceptedPauseNanos > FIRST_PAUSE_NANOS;
         return it.instances.isEmpty()
                 && it.request == null
-                && it.running == null
+                && !it.isRunning
                 && (!hasAccepted
                         || nowNanos - it.startNanos > it.pauseNanos + MEMORY_NANOS
                         || schedules.size() > UnconfirmedInstances.MAX_ROWS);
@@ -315,12 +316,13 @@ public final class PortChecks {
         readBalancers();
         List<Check> started = new ArrayList<>();
         while (hasDueCheck()
-                && running < (queue.first().isUrgent ? MAX_RUNNING : MAX_RUNNING / 2)) {
+                && running.size() < (queue.first().isUrgent ? MAX_RUNNING : MAX_RUNNING / 2)) {
             Schedule it = queue.first();
-            it.running = checkOf(it);
+            Check check = checkOf(it);
+            running.put(check, it);
+            started.add(check);
+            it.isRunning = true;
             it.startNanos = nowNanos;
-            running++;
-            started.add(it.running);
             plan(it);
         }
         return started;
@@ -336,19 +338,12 @@ public final class PortChecks {
     }
 
     private void readBalancers() {
-        List<NamedBalancer> sources = List.copyOf(balancers);
-        List<List<CheckRequest>> latest =
-                sources.stream().map(it -> it.balancer.wantedChecks()).toList();
-        if (latest.equals(balancerRequests)) {
-            return;
-        }
-        balancerRequests = latest;
         List<Schedule> before = List.copyOf(ofBalancers);
         before.forEach(it -> it.request = null);
         ofBalancers.clear();
-        for (int i = 0; i < sources.size(); i++) {
-            for (CheckRequest request : latest.get(i)) {
-                Schedule it = scheduleOf(new Key(request.target(), sources.get(i)));
+        for (NamedBalancer source : balancers) {
+            for (CheckRequest request : source.balancer.wantedChecks()) {
+                Schedule it = scheduleOf(new Key(request.target(), source));
                 it.request = request;
                 ofBalancers.add(it);
             }
@@ -357,8 +352,9 @@ public final class PortChecks {
         ofBalancers.forEach(this::plan);
     }
 
-    boolean isRunning() {
-        return running > 0;
+    /** Returns whether further results will follow soon. */
+    boolean isBusy() {
+        return !running.isEmpty() || hasDueCheck();
     }
 
     private boolean hasDueCheck() {
@@ -370,12 +366,11 @@ public final class PortChecks {
      * next check follows soon.
      */
     public boolean end(Check check, boolean wasAccepted) {
-        Schedule it = schedules.get(Key.of(check));
-        if (it == null || it.running != check) {
+        Schedule it = running.remove(check);
+        if (it == null) {
             return false; // it was abandoned
         }
-        running--;
-        it.running = null;
+        it.isRunning = false;
         if (it.isCalled) {
             it.acceptedPauseNanos = FIRST_PAUSE_NANOS;
         }
@@ -387,7 +382,7 @@ public final class PortChecks {
             it.acceptedPauseNanos *= 2;
         } else {
             it.pauseNanos = it.failedPauseNanos;
-            it.failedPauseNanos *= 2;
+            it.failedPauseNanos = Math.min(2 * it.failedPauseNanos, MAX_FAILED_PAUSE_NANOS);
         }
         plan(it);
         return it.pauseNanos <= FRESH_NANOS;
@@ -395,11 +390,7 @@ public final class PortChecks {
 
     /** Gives up the running checks, whose results are lost if the event loop is replaced. */
     public void abandonRunning() {
-        for (Schedule it : schedules.values()) {
-            it.running = null;
-            plan(it);
-        }
-        running = 0;
+        List.copyOf(running.keySet()).forEach(it -> end(it, false));
     }
 
     /** Returns whether nobody wants a port to be checked. */

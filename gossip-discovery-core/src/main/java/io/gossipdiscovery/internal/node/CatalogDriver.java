@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * The only writer of a node's catalog and member list. It collects changes of members and results
@@ -39,7 +38,7 @@ public final class CatalogDriver implements MemberListener {
         /** Starts a check, and later passes its result to one of the {@code checked} methods. */
         void start(PortChecks.Check check);
 
-        /** Asks for a call of {@link #run} after this time, instead of an earlier such request. */
+        /** Asks for a {@link #requestRun} after this time, instead of an earlier such request. */
         void wakeUpIn(long nanos);
 
         /** Called after the members or the catalog have changed. */
@@ -66,9 +65,7 @@ public final class CatalogDriver implements MemberListener {
     private @Nullable List<Instance> registered;
 
     /** Whether the catalog has news besides {@link #pending}. */
-    private volatile boolean hasNews;
-
-    private OptionalLong dueNanos = OptionalLong.empty();
+    private boolean hasNews;
 
     public CatalogDriver(Host host) {
         this.host = host;
@@ -95,8 +92,8 @@ public final class CatalogDriver implements MemberListener {
         return keeper.checks().balancers();
     }
 
-    /** Makes the next {@link #run} look for new requests of the load balancers. Thread-safe. */
-    public void balancersChanged() {
+    /** Makes the next {@link #run} look for checks that are due, even if nothing has changed. */
+    public void requestRun() {
         hasNews = true;
     }
 
@@ -104,21 +101,16 @@ public final class CatalogDriver implements MemberListener {
     public void run(long nowNanos) {
         keeper.lookups().advance(nowNanos);
         boolean hasNewMembers = (needsAll || !pending.isEmpty()) && !isRejoining;
-        boolean isDue = dueNanos.isPresent() && nowNanos - dueNanos.getAsLong() >= 0;
-        if (!hasNewMembers && !hasNews && !isDue) {
+        if (!hasNewMembers && !hasNews) {
             return;
         }
         hasNews = false;
         if (hasNewMembers) {
             applyMembers(nowNanos);
         }
-        List<PortChecks.Check> checks = keeper.advance(nowNanos);
+        keeper.advance(nowNanos).forEach(host::start);
+        keeper.waitNanos().ifPresent(host::wakeUpIn);
         publish(hasNewMembers);
-        OptionalLong waitNanos = keeper.waitNanos();
-        dueNanos =
-                waitNanos.isEmpty() ? waitNanos : OptionalLong.of(nowNanos + waitNanos.getAsLong());
-        waitNanos.ifPresent(host::wakeUpIn);
-        checks.forEach(host::start);
     }
 
     private void applyMembers(long nowNanos) {

@@ -60,7 +60,7 @@ public final class LocalServices {
 
     private String host;
 
-    private CompletableFuture<Void> lastShown = CompletableFuture.completedFuture(null);
+    private volatile CompletableFuture<Void> lastShown = CompletableFuture.completedFuture(null);
 
     private final Map<ProblemKind, NodeProblem> problems = new ConcurrentSkipListMap<>();
 
@@ -187,7 +187,7 @@ public final class LocalServices {
                 engine.command(
                         (swim, now) -> {
                             try {
-                                view.setRegistered(instances());
+                                view.driver().setRegistered(instances(), now);
                             } finally {
                                 shown.complete(null);
                             }
@@ -250,11 +250,15 @@ public final class LocalServices {
      * Announces the instances again after an internal restart of the protocol, which starts without
      * any of them.
      */
-    synchronized void publishAgain() {
-        lastShown = CompletableFuture.completedFuture(null);
+    void publishAgain() {
         isPublishing.set(false);
         publish();
-        showInCatalog();
+        supervisor.command((swim, now) -> view.driver().setRegistered(instances(), now));
+    }
+
+    /** Releases a registration that waits for an event loop which has failed. */
+    void stopWaiting() {
+        lastShown.complete(null);
     }
 
     /**

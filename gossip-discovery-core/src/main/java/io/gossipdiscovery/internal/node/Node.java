@@ -153,7 +153,15 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         waits = new VisibilityFutures(supervisor, threads.futures());
         messaging = new NodeMessaging(supervisor, view, threads, messageHandlers, this::isActive);
         this.listeners.addAll(
-                List.of(counters(), view, history, warnings, messageHandlers, waits, this));
+                List.of(
+                        counters(),
+                        view,
+                        view.driver(),
+                        history,
+                        warnings,
+                        messageHandlers,
+                        waits,
+                        this));
         this.listeners.add(new DroppedInstanceLogger(log, CLOCK));
         this.listeners.add(peerSearch.versionConflicts());
         this.listeners.addAll(listeners);
@@ -251,6 +259,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         hasLostEvents |= messaging.hasUnconfirmedEvents();
         messaging.reset();
         waits.cancelAll();
+        services.stopWaiting();
         EventLoopThread eventLoop = EventLoopThread.open(counters());
         try {
             Transport transport = bind.bindAgain(network, eventLoop, failed.transport().port());

@@ -3,19 +3,17 @@ package io.gossipdiscovery.internal.node;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.PortChecks;
-import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.node.engine.Engine;
 import io.gossipdiscovery.internal.swim.Swim;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.PortProbe;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +30,7 @@ import java.util.function.Supplier;
  * The members, catalog and health that the application sees. Only the event loop updates this
  * state, and any thread may read it.
  */
-public final class NodeState implements MemberListener, CatalogDriver.Host {
+public final class NodeState implements SwimListener, CatalogDriver.Host {
 
     private final NodeExecutors threads;
     private final Network network;
@@ -124,29 +122,25 @@ public final class NodeState implements MemberListener, CatalogDriver.Host {
         driver.run(System.nanoTime());
     }
 
-    /** Shows this node's own instances in its catalog. Event loop only. */
-    void setRegistered(List<Instance> instances) {
-        driver.setRegistered(instances, System.nanoTime());
-    }
-
     CatalogDriver driver() {
         return driver;
     }
 
+    /**
+     * Makes the event loop start the checks that are due. Each command ends with a {@link
+     * #publish}.
+     */
     void startChecksSoon() {
-        driver.balancersChanged();
-        wakeUp();
-    }
-
-    /** Each command is followed by a {@link #publish}. */
-    private void wakeUp() {
-        engine.get().command((swim, now) -> {});
+        engine.get().command((swim, now) -> driver.requestRun());
     }
 
     @Override
     public void wakeUpIn(long nanos) {
         nextWakeUp.cancel(false);
-        nextWakeUp = engine.get().eventLoop().schedule(this::wakeUp, nanos, TimeUnit.NANOSECONDS);
+        nextWakeUp =
+                engine.get()
+                        .eventLoop()
+                        .schedule(this::startChecksSoon, nanos, TimeUnit.NANOSECONDS);
     }
 
     @Override
@@ -171,7 +165,7 @@ public final class NodeState implements MemberListener, CatalogDriver.Host {
 
     /** Leaves the event loop, because the load balancer has locks and runs application code. */
     private void complete(
-            PortChecks.BalancerCheck check, @Nullable IOException failure, Engine current) {
+            PortChecks.BalancerCheck check, @Nullable Throwable failure, Engine current) {
         boolean needsHandshake = failure == null && check.request().seen() == ConnectionFailure.TLS;
         CompletableFuture.completedFuture(check)
                 .thenApplyAsync(
@@ -208,19 +202,8 @@ public final class NodeState implements MemberListener, CatalogDriver.Host {
     }
 
     @Override
-    public void memberChanged(@Nullable Member before, @Nullable Member after) {
-        driver.memberChanged(before, after);
-    }
-
-    @Override
-    public void generationChanged(NodeId before, NodeId after) {
-        driver.generationChanged(before, after);
-    }
-
-    @Override
     public void rejoinChanged(boolean isRejoining) {
         this.isRejoining = isRejoining;
-        driver.rejoinChanged(isRejoining);
         // Reset the flag, because the event loop may have crashed after setting it but before
         // scheduling the task that notifies the watchers.
         isNotifying.set(false);

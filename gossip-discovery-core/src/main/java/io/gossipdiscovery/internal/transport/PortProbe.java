@@ -13,11 +13,13 @@ import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -48,9 +50,10 @@ public final class PortProbe extends SimpleChannelInboundHandler<Object> {
         /**
          * Called when the probe has ended.
          *
-         * @param failure why the port has refused or has not replied, or null for other results
+         * @param failure why the connection has failed. It is null after a success, and if no
+         *     connection could be attempted
          */
-        void ended(Result result, @Nullable IOException failure);
+        void ended(Result result, @Nullable Throwable failure);
     }
 
     private final String host;
@@ -92,19 +95,24 @@ public final class PortProbe extends SimpleChannelInboundHandler<Object> {
         boolean isLiteral = NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
         Executor executor =
                 isLiteral && !mayProxySelectorBlock() ? Runnable::run : threads.blocking;
-        executor.execute(
-                () -> {
-                    try {
-                        if (isBehindProxy.getAsBoolean()) {
-                            end(Result.LOCAL_ERROR, null);
-                        } else {
-                            var address = new InetSocketAddress(InetAddress.getByName(host), port);
-                            threads.eventLoop.execute(() -> connect(address, timeout));
-                        }
-                    } catch (IOException | RuntimeException e) {
-                        failed(e);
-                    }
-                });
+        try {
+            executor.execute(() -> lookUp(isBehindProxy, timeout));
+        } catch (OutOfMemoryError e) { // no thread can start now
+            end(Result.LOCAL_ERROR, null);
+        }
+    }
+
+    private void lookUp(BooleanSupplier isBehindProxy, Duration timeout) {
+        try {
+            if (isBehindProxy.getAsBoolean()) {
+                end(Result.LOCAL_ERROR, null);
+            } else {
+                var address = new InetSocketAddress(InetAddress.getByName(host), port);
+                threads.eventLoop.execute(() -> connect(address, timeout));
+            }
+        } catch (UnknownHostException | RuntimeException e) {
+            failed(e);
+        }
     }
 
     /** The JDK's own selector reads only system properties, unless it asks the operating system. */
@@ -125,7 +133,7 @@ public final class PortProbe extends SimpleChannelInboundHandler<Object> {
             ChannelFuture connecting = opened.connect(address);
             connecting.addListener(done -> connected(connecting, address, timeout));
         } catch (IOException | RuntimeException e) {
-            failed(e);
+            end(Result.LOCAL_ERROR, null);
         }
     }
 
@@ -167,11 +175,13 @@ public final class PortProbe extends SimpleChannelInboundHandler<Object> {
     }
 
     private void failed(Throwable cause) {
-        Result result = Result.ofFailure(cause);
-        end(result, result == Result.LOCAL_ERROR ? null : (IOException) cause);
+        // Netty wraps the BindException of a machine that has run out of ports.
+        boolean isLocal =
+                !(cause instanceof IOException) || cause.getCause() instanceof BindException;
+        end(Result.ofFailure(cause), isLocal ? null : cause);
     }
 
-    private void end(Result result, @Nullable IOException failure) {
+    private void end(Result result, @Nullable Throwable failure) {
         if (!hasEnded) {
             hasEnded = true;
             stall.cancel(false);

@@ -1,7 +1,5 @@
 package io.gossipdiscovery.internal.transport;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -16,14 +14,13 @@ import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 
 /**
- * One attempt to connect to a TCP port, which sends nothing and uses no proxy. Not thread-safe.
- *
- * <p>This class blocks, so the event loop uses {@link PortProbe} instead.
+ * Tries to connect to a TCP port, without sending anything and without a proxy. These methods
+ * block, so the event loop uses {@link PortProbe} instead.
  */
-public final class TcpProbe implements AutoCloseable {
+public final class TcpProbe {
+
     /** The default timeout of a probe. */
     public static final Duration USUAL_TIMEOUT = Duration.ofSeconds(1);
 
@@ -74,19 +71,20 @@ public final class TcpProbe implements AutoCloseable {
         }
     }
 
-    private final Socket socket = new Socket(Proxy.NO_PROXY);
-    private final Result result;
-    private @Nullable IOException failure;
+    private TcpProbe() {}
 
-    /** Looks the host up and connects, which blocks. The caller must close the probe. */
-    public TcpProbe(String host, int port, Duration timeout) {
-        result = connect(new InetSocketAddress(host, port), timeout);
-    }
-
-    /** Opens a connection, closes it immediately and returns the result. This method blocks. */
+    /** Opens a connection, closes it immediately and returns the result. */
     public static Result once(String host, int port, Duration timeout) {
-        try (TcpProbe probe = new TcpProbe(host, port, timeout)) {
-            return probe.result;
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            InetSocketAddress address = new InetSocketAddress(host, port);
+            socket.connect(address, (int) timeout.toMillis());
+            Result result = Result.ofConnection(socket.getLocalSocketAddress(), address);
+            if (result == Result.REFUSED) {
+                socket.setSoLinger(true, 0); // frees the port at once
+            }
+            return result;
+        } catch (IOException e) {
+            return Result.ofFailure(e);
         }
     }
 
@@ -114,44 +112,6 @@ public final class TcpProbe implements AutoCloseable {
             return selector != null && !selector.select(url).contains(Proxy.NO_PROXY);
         } catch (URISyntaxException | IllegalArgumentException e) {
             return false;
-        }
-    }
-
-    private Result connect(InetSocketAddress address, Duration timeout) {
-        try {
-            socket.connect(address, (int) timeout.toMillis());
-            if (Result.ofConnection(socket.getLocalSocketAddress(), address) == Result.ACCEPTED) {
-                return Result.ACCEPTED;
-            }
-            // Connected to itself: free the port at once.
-            socket.setSoLinger(true, 0);
-            socket.close();
-            failure = new ConnectException("Connection refused");
-        } catch (IOException e) {
-            failure = e;
-        }
-        return Result.ofFailure(failure);
-    }
-
-    /** Returns why the probe has failed, or empty if the port has accepted it. */
-    public Optional<IOException> failure() {
-        return Optional.ofNullable(failure);
-    }
-
-    /**
-     * Returns the probe's socket, for example to try a TLS handshake on it. The socket is connected
-     * only if the probe has succeeded.
-     */
-    public Socket socket() {
-        return socket;
-    }
-
-    @Override
-    public void close() {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            // nothing was sent, so nothing is lost
         }
     }
 }

@@ -459,6 +459,20 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
+    void afterALongIsolationAnInstanceIsCheckedBeforeItExpires() {
+        isCalling = false;
+        setPorts(Result.NO_REPLY, 2, 3);
+        lose(2, 3);
+        pass(Duration.ofMinutes(70));
+
+        setPorts(Result.ACCEPTED, 2, 3);
+        addPeer();
+        pass(UnconfirmedInstances.EXPIRY.multipliedBy(2));
+
+        assertThat(called()).containsExactly("2", "3");
+    }
+
+    @Test
     void aCheckThatSucceedsStartsTheTimeAgain() {
         addPeer();
         lose(2, 3, 4);

@@ -89,6 +89,7 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
     private int peers;
     private long version = 1;
     private long now;
+    private long wakeUpNanos = Long.MAX_VALUE;
     private long allocatedBytes;
     private long packets;
     private long cpuNanos;
@@ -314,6 +315,10 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
         cpuNanos -= THREADS.getCurrentThreadCpuTime();
         allocatedBytes -= THREADS.getCurrentThreadAllocatedBytes();
         input.run();
+        if (now >= wakeUpNanos) {
+            wakeUpNanos = Long.MAX_VALUE;
+            state.requestRun();
+        }
         state.run(now);
         problems.update(now);
         allocatedBytes += THREADS.getCurrentThreadAllocatedBytes();
@@ -356,7 +361,9 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
     }
 
     @Override
-    public void wakeUpIn(long nanos) {} // the driver runs after each input
+    public void wakeUpIn(long nanos) {
+        wakeUpNanos = now + nanos;
+    }
 
     @Override
     public void published(CatalogSnapshot before, CatalogSnapshot after) {

@@ -32,7 +32,7 @@ class PortProbeTest {
     /** The steps that need another thread. They run only if a test runs them. */
     private final BlockingQueue<Runnable> blocking = new LinkedBlockingQueue<>();
 
-    private volatile IOException failure;
+    private volatile Throwable failure;
 
     @AfterEach
     void close() {

@@ -37,7 +37,7 @@ final class SimCatalog implements CatalogDriver.Host {
 
     Catalog latest() {
         if (!world.setup().hasLiveCatalogs()) {
-            driver.balancersChanged(); // applies the lookups since the last time
+            driver.requestRun();
             driver.run(world.nowNanos());
             while (!started.isEmpty()) {
                 PortChecks.InstanceCheck check = started.remove();
@@ -93,7 +93,7 @@ final class SimCatalog implements CatalogDriver.Host {
 
     private void inputIf(boolean isLatest) {
         if (isLatest && node.output() == output && node.isRunning()) {
-            node.input(() -> {});
+            node.input(driver::requestRun);
         }
     }
 

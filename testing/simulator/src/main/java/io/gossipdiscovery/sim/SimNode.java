@@ -303,7 +303,7 @@ public final class SimNode implements Host {
         }
         brokenLifelines.forEach(this::readBrokenLifeline);
         brokenLifelines.clear();
-        protocol.advance(clocks.nanos());
+        runTimers();
         inputHandled();
         cpu.proceed();
     }

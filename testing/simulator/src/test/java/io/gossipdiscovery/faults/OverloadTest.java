@@ -72,13 +72,15 @@ class OverloadTest {
         SimCluster cluster = formed(20, seed, "less under overload");
         long usual = packetsInAMinute(cluster);
 
-        // Each node runs for 10 ms in every 200, as with a low CPU limit.
-        for (int slice = 0; slice < 300; slice++) {
+        // The nodes run for 10 ms at a time, as with a low CPU limit.
+        SplittableRandom random = new SplittableRandom(seed);
+        for (int millis = 0; millis < 60_000; millis += 10) {
             cluster.in(
-                    Duration.ofMillis(200L * slice),
+                    Duration.ofMillis(millis),
                     () -> IntStream.range(0, 20).forEach(cluster::pause));
+            millis += random.nextInt(100, 240);
             cluster.in(
-                    Duration.ofMillis(200L * slice + 190),
+                    Duration.ofMillis(millis),
                     () -> IntStream.range(0, 20).forEach(cluster::resume));
         }
         assertThat(packetsInAMinute(cluster)).isLessThan(usual / 2);
@@ -90,7 +92,7 @@ class OverloadTest {
 
     private static long packetsInAMinute(SimCluster cluster) {
         long before = Scenario.traffic(cluster).udpPackets();
-        cluster.runFor(Duration.ofMillis(59_999));
+        cluster.runFor(Duration.ofMinutes(1));
         return Scenario.traffic(cluster).udpPackets() - before;
     }
 

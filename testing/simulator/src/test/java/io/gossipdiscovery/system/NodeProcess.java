@@ -165,9 +165,9 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler, Catalo
         return driver.balancers();
     }
 
-    /** Starts the port checks that a load balancer has asked for. */
+    /** Starts the port checks that are due. */
     void startChecks() {
-        driver.balancersChanged();
+        driver.requestRun();
         run();
     }
 
@@ -179,7 +179,7 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler, Catalo
     @Override
     public void wakeUpIn(long nanos) {
         nextAdvance.close();
-        nextAdvance = schedule((nanos + 999_999) / 1_000_000, this::run);
+        nextAdvance = schedule((nanos + 999_999) / 1_000_000, this::startChecks);
     }
 
     @Override

@@ -250,8 +250,7 @@ public final class Sync {
         startedNanos = context.now() + context.random().nextLong(config.nanos(SYNC_INTERVAL) / 4);
 
         context.listeners().notify(l -> l.syncStarted());
-        // Pings use TCP mostly after UDP has failed, so a packet by TCP suggests that it is
-        // blocked.
+        // Most pings by TCP follow unanswered ones by UDP, so they suggest that UDP is blocked.
         SyncExchange.Path path =
                 cause.transport() == TransportKind.TCP
                         ? SyncExchange.Path.TCP_ONLY

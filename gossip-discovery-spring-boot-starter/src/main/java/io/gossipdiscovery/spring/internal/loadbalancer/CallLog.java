@@ -68,7 +68,7 @@ public final class CallLog {
 
     private boolean checked(
             PortChecks.BalancerCheck check,
-            @Nullable Exception connectFailure,
+            @Nullable Throwable connectFailure,
             ServiceBalancer instances,
             ConnectionCheck connection) {
         CheckRequest request = check.request();

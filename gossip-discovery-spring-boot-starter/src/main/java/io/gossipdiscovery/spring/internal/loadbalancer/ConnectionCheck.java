@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundles;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.security.NoSuchAlgorithmException;
 
@@ -60,12 +62,10 @@ public final class ConnectionCheck {
     }
 
     private static boolean handshakeSucceeds(Target address, SSLContext context) {
-        try (TcpProbe probe =
-                new TcpProbe(address.host(), address.port(), TcpProbe.USUAL_TIMEOUT)) {
-            if (probe.failure().isPresent()) {
-                return false;
-            }
-            Socket socket = probe.socket();
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(
+                    new InetSocketAddress(address.host(), address.port()),
+                    (int) TcpProbe.USUAL_TIMEOUT.toMillis());
             socket.setSoTimeout(HANDSHAKE_MILLIS);
             try (SSLSocket tls =
                     (SSLSocket)

@@ -7,11 +7,11 @@ import static io.gossipdiscovery.internal.balancer.ConnectionFailure.TLS;
 import static io.gossipdiscovery.internal.balancer.ConnectionFailure.UNKNOWN_HOST;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
-import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.netty.channel.ConnectTimeoutException;
@@ -36,6 +36,7 @@ import java.io.InterruptedIOException;
 import java.net.BindException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
+import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
@@ -149,10 +150,7 @@ class ClientExceptionsTest {
     /** Gives an exception the stack of a real attempt to connect. */
     private static IOException whileConnecting(IOException exception) {
         exception.setStackTrace(
-                new TcpProbe("127.0.0.1", 1, TcpProbe.USUAL_TIMEOUT)
-                        .failure()
-                        .orElseThrow()
-                        .getStackTrace());
+                catchThrowable(() -> new Socket("127.0.0.1", 1).close()).getStackTrace());
         return exception;
     }
 

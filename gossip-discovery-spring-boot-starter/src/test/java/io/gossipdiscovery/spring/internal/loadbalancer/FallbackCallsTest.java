@@ -274,8 +274,9 @@ class FallbackCallsTest {
 
     @Test
     void anInstanceThatLosesItsGossipStillRulesTheFallbackOut() {
-        try (Provider peer = peer()) {
-            peer.node.discovery().register(instance);
+        try (Provider peer = peer();
+                Provider server = new Provider("any", "any", "other", "")) {
+            peer.node.discovery().register(instance.withPort(server.instance.port()));
             peer.node
                     .discovery()
                     .register(
