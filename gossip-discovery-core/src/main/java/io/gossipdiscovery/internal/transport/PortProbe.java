@@ -5,7 +5,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.util.NetUtil;
@@ -18,7 +17,6 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
-import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -139,9 +137,7 @@ public final class PortProbe extends SimpleChannelInboundHandler<Object> {
 
     private void connected(ChannelFuture connecting, InetSocketAddress address, Duration timeout) {
         Channel opened = connecting.channel();
-        if (connecting.cause() instanceof ConnectTimeoutException) {
-            failed(new SocketTimeoutException("Connect timed out"));
-        } else if (!connecting.isSuccess()) {
+        if (!connecting.isSuccess()) {
             failed(connecting.cause());
         } else if (Result.ofConnection(opened.localAddress(), address) == Result.REFUSED) {
             opened.config().setOption(ChannelOption.SO_LINGER, 0); // frees the port at once

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.transport;
 
+import io.netty.channel.ConnectTimeoutException;
+
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -63,6 +65,7 @@ public final class TcpProbe {
          */
         static Result ofFailure(Throwable cause) {
             if (cause instanceof SocketTimeoutException
+                    || cause instanceof ConnectTimeoutException
                     || cause instanceof NoRouteToHostException
                     || cause instanceof UnknownHostException) {
                 return NO_REPLY;

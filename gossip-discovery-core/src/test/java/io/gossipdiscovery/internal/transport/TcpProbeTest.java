@@ -3,6 +3,7 @@ package io.gossipdiscovery.internal.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
+import io.netty.channel.ConnectTimeoutException;
 
 import org.junit.jupiter.api.Test;
 
@@ -45,5 +46,6 @@ class TcpProbeTest {
     @Test
     void aTimeoutIsNoRefusal() {
         assertThat(Result.ofFailure(new SocketTimeoutException())).isEqualTo(Result.NO_REPLY);
+        assertThat(Result.ofFailure(new ConnectTimeoutException())).isEqualTo(Result.NO_REPLY);
     }
 }

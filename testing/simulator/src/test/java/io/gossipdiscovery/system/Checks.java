@@ -71,6 +71,7 @@ final class Checks {
     /** The clients that each bridge has listed while discovery worked. */
     private final Map<SimBridge, Set<EurekaClient>> listedBefore = new HashMap<>();
 
+    private final Map<SimCaller, Duration> doubtedItselfAt = new HashMap<>();
     private boolean hasControl = true;
 
     /** When the views were last equal, or there was a known reason why they were not. */
@@ -330,8 +331,12 @@ final class Checks {
             // The caller checks this instance itself, whatever else is broken.
             Duration checkedSince = Collections.max(List.of(doubtedSince, endedAt));
             Duration closedUntil = ended.reusedAt != null ? ended.reusedAt : world.now();
+            if (mayDoubtItself(caller, ended)) {
+                doubtedItselfAt.put(caller, world.now());
+            }
+            // The failures until then do not count, so the last one of many needs a further check.
             return closedUntil.minus(checkedSince).compareTo(REMOVAL) > 0
-                    && !mayDoubtItself(caller, ended);
+                    && hasPassed(REMOVAL, doubtedItselfAt.getOrDefault(caller, Duration.ZERO));
         }
         Duration limit = ended.port == Result.NO_REPLY ? CRASH_REMOVAL : REMOVAL;
         return candidate.priority() != Priority.LAST_RESORT
