@@ -7,14 +7,15 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.ToIntFunction;
 
 /**
@@ -28,8 +29,7 @@ public final class HeldInstanceClaims {
 
     private final ToIntFunction<HeldInstance> size;
 
-    private final SortedMap<Instance.Key, HeldInstance> byKey =
-            new ConcurrentSkipListMap<>(HeldInstance.ORDER);
+    private PSortedMap<Instance.Key, HeldInstance> byKey = TreePMap.empty(HeldInstance.ORDER);
 
     /** The time at which this node withdrew each instance, by instance key, oldest first. */
     private final Map<Instance.Key, Long> withdrawnNanos = new LinkedHashMap<>();
@@ -48,11 +48,11 @@ public final class HeldInstanceClaims {
 
     /**
      * Returns the records to publish in this node's metadata: one for each instance that it
-     * announces for another process, and one for each that it has recently withdrawn. Unlike the
-     * other methods, this one is thread-safe.
+     * announces for another process, and one for each that it has recently withdrawn. The result is
+     * immutable, and is not a copy.
      */
-    public List<HeldInstance> announced() {
-        return List.copyOf(byKey.values());
+    public Collection<HeldInstance> announced() {
+        return byKey.values();
     }
 
     /**
@@ -93,7 +93,7 @@ public final class HeldInstanceClaims {
                 "bytes",
                 isReplaced ? Limits.HELD_BYTES : Limits.FULL_HELD_BYTES);
         remove(instance.key());
-        byKey.put(instance.key(), next);
+        byKey = byKey.plus(instance.key(), next);
         heldBytes = bytes;
         dropOldestWithdrawals();
         return true;
@@ -150,7 +150,7 @@ public final class HeldInstanceClaims {
         Instance bare = best.instance().withMetadata(Map.of());
         HeldInstance withdrawal = new HeldInstance(bare, best.holding(), above(best.claim()), true);
         remove(key);
-        byKey.put(key, withdrawal);
+        byKey = byKey.plus(key, withdrawal);
         withdrawnNanos.put(key, nowNanos);
         withdrawnBytes += size.applyAsInt(withdrawal);
         dropOldestWithdrawals();
@@ -200,10 +200,11 @@ public final class HeldInstanceClaims {
     }
 
     private boolean remove(Instance.Key key) {
-        HeldInstance old = byKey.remove(key);
+        HeldInstance old = byKey.get(key);
         if (old == null) {
             return false;
         }
+        byKey = byKey.minus(key);
         if (withdrawnNanos.remove(key) != null) {
             withdrawnBytes -= size.applyAsInt(old);
         } else {

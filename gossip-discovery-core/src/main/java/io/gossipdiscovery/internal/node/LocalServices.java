@@ -275,6 +275,12 @@ public final class LocalServices {
 
         private final ScheduledExecutorService background;
         private final HeldInstanceClaims claims = new HeldInstanceClaims(RecordCodec::size);
+
+        /**
+         * The result of the latest complete change, which the event loop reads without the lock.
+         */
+        private volatile Collection<HeldInstance> latest = List.of();
+
         private boolean isWatching;
         private boolean isExpiring;
 
@@ -328,12 +334,12 @@ public final class LocalServices {
                     .toList();
         }
 
-        /** Takes no lock, because the event loop asks. */
         List<HeldInstance> announced() {
-            return claims.announced();
+            return List.copyOf(latest);
         }
 
         private void publishIf(boolean isChanged) {
+            latest = claims.announced();
             if (isChanged && !isWatching) {
                 isWatching = true;
                 view.watch(view::catalog, any -> dropOutdated(), background);

@@ -164,7 +164,7 @@ class HeldCatalogTest {
         set(holder(A, copy(DB, 5)));
         claims.withdraw(DB.key(), CatalogSnapshot.empty(), restarted, 0);
 
-        set(holder(restarted, claims.announced().get(0)));
+        set(holder(restarted, claims.announced().iterator().next()));
 
         assertThat(listed()).isEmpty();
     }
@@ -277,11 +277,16 @@ class HeldCatalogTest {
 
         byte[] content =
                 TestRecords.encode(
-                        new NodeMetadata(1, new TreeMap<>(), own, claims.announced(), List.of()));
+                        new NodeMetadata(
+                                1,
+                                new TreeMap<>(),
+                                own,
+                                List.copyOf(claims.announced()),
+                                List.of()));
 
         assertThat(content.length).isGreaterThan(Limits.NODE_METADATA_BYTES - 3000);
         assertThat(TestRecords.decode(1, content, reason -> {}).held())
-                .isEqualTo(claims.announced());
+                .isEqualTo(List.copyOf(claims.announced()));
     }
 
     @Test

@@ -120,7 +120,7 @@ class HeldSwarmTest {
                 claims.computeIfAbsent(
                         node.events(), any -> new HeldInstanceClaims(RecordCodec::size));
         if (change.test(own, (CatalogSnapshot) node.catalog())) {
-            cluster.setHeld(node.index(), own.announced());
+            cluster.setHeld(node.index(), List.copyOf(own.announced()));
         }
     }
 

@@ -230,7 +230,9 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler, Catalo
                     () -> {
                         isAnnouncing = false;
                         world.cluster.setHeld(
-                                index, claims.announced(), List.copyOf(links.values()));
+                                index,
+                                List.copyOf(claims.announced()),
+                                List.copyOf(links.values()));
                     });
         }
     }
