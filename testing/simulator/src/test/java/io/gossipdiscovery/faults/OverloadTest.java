@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 @Tag("slow")
 class OverloadTest {
 
-    /** About what a step costs a real node that has a tenth of a core. */
+    /** The assumed cost of a step on a node that shares its CPU with a busy application. */
     private static final Duration USUAL_STEP = Duration.ofNanos(300_000);
 
     /** {@code -Dsim.loss.nodes=1000 -Dsim.loss=20} runs more and larger clusters. */
