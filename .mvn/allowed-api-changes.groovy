@@ -7,7 +7,7 @@ import japicmp.model.JApiCompatibilityChangeType
 // Applications call the constructors of these records. All other records come only from us.
 def createdByApplications = [
     'io.gossipdiscovery.model.Instance$Key',
-    'io.gossipdiscovery.spring.events.QuestionHandler',
+    'io.gossipdiscovery.spring.events.QueryHandler',
 ]
 
 for (type in jApiClasses) {

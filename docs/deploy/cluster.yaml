@@ -1,4 +1,4 @@
-# What all applications of the cluster "shop" share: their settings, and the Services through which they find each other.
+# What all applications of the cluster "shop" share: their properties, and the Services through which they find each other.
 # No rights at the API server are needed, and running pods are not affected. It works with IPv4 and with IPv6.
 #
 # Create the key that encrypts the traffic between nodes, and apply this file in the namespace "shop":

@@ -2,8 +2,8 @@ package io.gossipdiscovery;
 
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.catalog.HeldInstances;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.ExternalInstances;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.config.StartFailedException;
 import io.gossipdiscovery.diagnostics.Diagnostics;
@@ -26,13 +26,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A running node: announces the services of this application and knows those of all other nodes.
+ * A running node: registers the services of this application and knows those of all other nodes.
  *
  * <pre>{@code
  * GossipConfig config = GossipConfig.builder().seeds("127.0.0.1:7946").build();
  * try (GossipDiscovery node = GossipDiscovery.start(config)) {
  *     node.register(Instance.of("cart", "cart-1", "127.0.0.1", 8080));
- *     List<Instance> stock = node.route("stock").instances();
+ *     List<Instance> stock = node.select("stock").instances();
  * }
  * }</pre>
  *
@@ -73,11 +73,11 @@ public interface GossipDiscovery extends AutoCloseable {
     /**
      * Returns the instances of a service to call now, and why the others are left out. This method
      * is cheap enough to invoke for every request. To filter the instances, use {@link
-     * Catalog#route(String, java.util.function.Predicate)}.
+     * Catalog#select(String, java.util.function.Predicate)}.
      *
-     * @param service the name, in any case. If it is unknown, the route has no instances
+     * @param service the name, in any case. If it is unknown, the selection has no instances
      */
-    Route route(String service);
+    Selection select(String service);
 
     /**
      * Calls the watcher with the current catalog of services, and again after each change. It runs
@@ -98,7 +98,7 @@ public interface GossipDiscovery extends AutoCloseable {
     <T> Subscription watch(Supplier<T> snapshot, Consumer<? super T> watcher, Executor executor);
 
     /**
-     * Announces an instance, or replaces the one with the same service and id. This node's {@link
+     * Registers an instance, or replaces the one with the same service and id. This node's {@link
      * #catalog} shows the change when the method returns, unless the node is restarting or its
      * thread is stuck for five seconds. Rapid changes may be batched for other nodes, but a change
      * to {@code DRAINING} is announced immediately.
@@ -111,10 +111,10 @@ public interface GossipDiscovery extends AutoCloseable {
     void register(Instance instance);
 
     /**
-     * Removes some instances and announces others in one change. If it throws, nothing changes.
+     * Removes some instances and registers others in one change. If it throws, nothing changes.
      *
      * @param removed keys of instances to remove; unknown keys are ignored
-     * @param added instances to announce, as in {@link #register}
+     * @param added instances to register, as in {@link #register}
      * @throws IllegalArgumentException if the instances of this node are more than 256 or larger
      *     than 64 KB, if an instance runs in another site, or if other nodes would drop it because
      *     it has a loopback, link-local or multicast address
@@ -131,11 +131,11 @@ public interface GossipDiscovery extends AutoCloseable {
     List<Instance> registered();
 
     /**
-     * Returns the API for announcing instances on behalf of processes that do not run a node
+     * Returns the API for registering instances on behalf of processes that do not run a node
      * themselves.
      */
     @UnstableApi
-    HeldInstances held();
+    ExternalInstances externalInstances();
 
     /**
      * Returns a future that completes when this node has met another live node and has received the

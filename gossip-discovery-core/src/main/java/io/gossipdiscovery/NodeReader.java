@@ -33,9 +33,9 @@ public final class NodeReader {
     }
 
     /**
-     * Returns the catalog of the first seed that answers, with the states and routes that the seed
-     * has computed. This blocks the calling thread, for a few seconds for each seed that does not
-     * answer.
+     * Returns the catalog of the first seed that answers, with the states and selections that the
+     * seed has computed. This blocks the calling thread, for a few seconds for each seed that does
+     * not answer.
      *
      * @throws IOException if no seed answers. The message gives the reason, such as a different key
      *     or an incompatible release

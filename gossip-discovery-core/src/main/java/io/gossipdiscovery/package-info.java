@@ -6,7 +6,7 @@
  * try (GossipDiscovery node = GossipDiscovery.start(config)) {
  *     node.register(Instance.of("cart", "cart-1", "127.0.0.1", 8080));
  *     node.joined().get(30, TimeUnit.SECONDS);
- *     List<Instance> orders = node.route("orders").instances();
+ *     List<Instance> orders = node.select("orders").instances();
  * }
  * }</pre>
  *

@@ -27,7 +27,7 @@ class JoinedTest {
             try (GossipDiscovery node = GossipDiscovery.start(config.build())) {
                 node.joined().get(1, TimeUnit.MINUTES);
 
-                assertThat(node.route("orders").instances()).containsExactly(large);
+                assertThat(node.select("orders").instances()).containsExactly(large);
             }
         }
     }

@@ -1,7 +1,7 @@
 package example;
 
 import io.gossipdiscovery.spring.events.GossipEvents;
-import io.gossipdiscovery.spring.events.QuestionHandler;
+import io.gossipdiscovery.spring.events.QueryHandler;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.springframework.boot.SpringApplication;
@@ -94,8 +94,8 @@ public class Peer {
     }
 
     @Bean
-    QuestionHandler<Shipment> answer() {
-        return new QuestionHandler<>(
+    QueryHandler<Shipment> answer() {
+        return new QueryHandler<>(
                 Shipment.class,
                 asked -> asked.check().equals(asked.sender()) ? Shipment.of(name) : asked);
     }
@@ -138,11 +138,11 @@ public class Peer {
     }
 
     @GetMapping("/ask")
-    String ask() {
+    String query() {
         return context.getBean(GossipEvents.class)
-                .ask(Shipment.of(name), Shipment.class, Duration.ofMinutes(1))
+                .query(Shipment.of(name), Shipment.class, Duration.ofMinutes(1))
                 .join()
-                .answers()
+                .responses()
                 .values()
                 .stream()
                 .map(answer -> "answer of " + answer.check())

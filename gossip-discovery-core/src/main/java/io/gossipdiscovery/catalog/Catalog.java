@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  * The services of the cluster, as a node knows them at one moment. Immutable, and reading does no
  * I/O. Only this library implements this interface.
  *
- * <p>The catalog lists what exists. To learn which instances to call, use {@link #route}.
+ * <p>The catalog lists what exists. To learn which instances to call, use {@link #select}.
  *
  * @since 0.1.0
  */
@@ -35,10 +35,10 @@ public interface Catalog {
 
     /**
      * Returns all instances of a service, whatever their {@linkplain CatalogEntry#state state}.
-     * First come those that live nodes run, then those that they {@linkplain HeldInstances hold},
-     * in the same order on all nodes. Last come those that {@linkplain CatalogEntry#isAnnounced
-     * nobody announces any more}, but that may still run. Later catalogs return the same list
-     * object until it changes.
+     * First come those that live nodes run, then those that they {@linkplain ExternalInstances
+     * register}, in the same order on all nodes. Last come those that {@linkplain
+     * CatalogEntry#isRegistered are no longer registered}, but that may still run. Later catalogs
+     * return the same list object until it changes.
      *
      * <p>With several {@linkplain Site sites}, {@code orders--west} has the instances of {@code
      * orders} that are imported from the site {@code west}. A name that ends in the {@linkplain
@@ -52,15 +52,15 @@ public interface Catalog {
      * Returns the instances of a service to call, and why the others are left out. This method is
      * cheap enough to invoke for every request.
      *
-     * @param service the name, in any case. If it is unknown, the route has no instances
+     * @param service the name, in any case. If it is unknown, the selection has no instances
      */
-    Route route(String service);
+    Selection select(String service);
 
     /**
-     * Returns the route that a service has if only the instances that pass a filter can be called.
-     * It is computed on each call, so keep it while the {@link #version} stays the same.
+     * Returns the selection that a service has if only the instances that pass a filter can be
+     * called. It is computed on each call, so keep it while the {@link #version} stays the same.
      */
-    Route route(String service, Predicate<Instance> filter);
+    Selection select(String service, Predicate<Instance> filter);
 
     /**
      * Returns the instances of other sites to which a service fails over, with the sites in

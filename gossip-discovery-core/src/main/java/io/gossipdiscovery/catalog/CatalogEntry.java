@@ -1,7 +1,7 @@
 package io.gossipdiscovery.catalog;
 
 import io.gossipdiscovery.annotation.UnstableApi;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.NodeId;
@@ -13,45 +13,46 @@ import java.util.Optional;
 /**
  * An instance in the catalog, and what this node knows about it. Immutable.
  *
- * @param node the node that runs the instance or {@linkplain HeldInstances holds} it for another
- *     process, or that did so last
- * @param instance the instance as that node has announced it
- * @param state what this node concludes from the announcement, the state of that node, and its own
+ * @param node the node that runs the instance or {@linkplain ExternalInstances registers} it for
+ *     another process, or that did so last
+ * @param instance the instance as that node has registered it
+ * @param state what this node concludes from the registration, the state of that node, and its own
  *     checks of the port
- * @param isAnnounced whether a live member announces the instance. If none does, it stays in the
- *     catalog until it is known to have ended
+ * @param isRegistered whether a live member has registered the instance. If none does, it stays in
+ *     the catalog until it is known to have ended
  * @param isAnswering whether a recent check of the port suggests that the instance is running. Only
  *     instances that nobody confirms are checked
- * @param hold the details of a held instance, or empty if the node runs the instance itself
+ * @param external the details of an external instance, or empty if the node runs the instance
+ *     itself
  * @since 0.1.0
  */
 public record CatalogEntry(
         NodeId node,
         Instance instance,
         InstanceState state,
-        boolean isAnnounced,
+        boolean isRegistered,
         @UnstableApi boolean isAnswering,
-        @UnstableApi Optional<Hold> hold) {
+        @UnstableApi Optional<External> external) {
 
     /**
-     * The details of an instance that a node {@linkplain HeldInstances announces on behalf of
+     * The details of an instance that a node {@linkplain ExternalInstances registers on behalf of
      * another process}, as a bridge does for a Eureka client.
      *
-     * @param holding what the announcing node knows about the process
-     * @param claim a version number that increases with each change of the instance. It stays the
-     *     same if another node takes over announcing the instance
+     * @param state what the registering node knows about the process
+     * @param version a version number that increases with each change of the instance. It stays the
+     *     same if another node takes the instance over
      */
     @UnstableApi
-    public record Hold(Holding holding, long claim) {
+    public record External(ExternalState state, long version) {
         /**
          * Validates the components.
          *
-         * @throws IllegalArgumentException if the version number {@code claim} is negative
+         * @throws IllegalArgumentException if the version number {@code version} is negative
          */
-        public Hold {
-            Objects.requireNonNull(holding, "holding");
-            if (claim < 0) {
-                throw new IllegalArgumentException("claim is negative: " + claim);
+        public External {
+            Objects.requireNonNull(state, "state");
+            if (version < 0) {
+                throw new IllegalArgumentException("version is negative: " + version);
             }
         }
     }
@@ -62,16 +63,16 @@ public record CatalogEntry(
         Objects.requireNonNull(node, "node");
         Objects.requireNonNull(state, "state");
         Objects.requireNonNull(instance, "instance");
-        Objects.requireNonNull(hold, "hold");
+        Objects.requireNonNull(external, "external");
     }
 
     /**
-     * Returns whether the node {@linkplain HeldInstances announces the instance on behalf of
+     * Returns whether the node {@linkplain ExternalInstances registers the instance on behalf of
      * another process} instead of running it.
      */
     @UnstableApi
-    public boolean isHeld() {
-        return hold.isPresent();
+    public boolean isExternal() {
+        return external.isPresent();
     }
 
     /** Returns the other {@link Site} in which the instance runs; empty if it runs in this one. */

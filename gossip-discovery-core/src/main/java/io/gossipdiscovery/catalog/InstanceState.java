@@ -5,20 +5,20 @@ package io.gossipdiscovery.catalog;
  * may add states.
  *
  * <p>An entry of the catalog has one of the states up to {@link #UNREACHABLE}. The others depend on
- * who asks: only a {@link Route}, or the Actuator endpoint of an application, reports them.
+ * who asks: only a {@link Selection}, or the Actuator endpoint of an application, reports them.
  *
  * @since 0.1.0
  */
 public enum InstanceState {
-    /** A live member announces the instance as ready for calls. */
+    /** A live member has registered the instance as ready for calls. */
     UP("it is up"),
-    /** The instance announces that it is not ready yet. */
+    /** The instance reports that it is not ready yet. */
     STARTING("it is starting"),
-    /** The instance announces that it is unhealthy. */
+    /** The instance reports that it is unhealthy. */
     DOWN("it reports that it is unhealthy"),
     /** An operator has taken the instance out of service. */
     OUT_OF_SERVICE("it is out of service"),
-    /** The instance announces no status, or one that this version does not know. */
+    /** The instance reports no status, or one that this version does not know. */
     UNKNOWN("its status is unknown"),
     /**
      * A bridge gets no heartbeats from the instance, but its lease has not expired. As with Eureka,
@@ -28,7 +28,7 @@ public enum InstanceState {
     /** The node of the instance has failed and come back several times. A last resort. */
     FLAPPING("it has failed and come back several times"),
     /**
-     * The node of the instance does not reply, or the agent that announces it cannot reach it. A
+     * The node of the instance does not reply, or the agent that registers it cannot reach it. A
      * last resort.
      */
     SUSPECT("it has stopped replying"),
@@ -37,14 +37,14 @@ public enum InstanceState {
     /** The node of the instance was declared dead, but it may still run. A last resort. */
     DEAD("its node was declared dead"),
     /**
-     * The bridge or agent that announced the instance no longer does, but the instance may still
+     * The bridge or agent that registered the instance no longer does, but the instance may still
      * run. A last resort.
      */
-    UNCONFIRMED("no node announces it any more"),
+    UNCONFIRMED("the node that registered it has gone"),
     /** The instance runs in another site, and no working link confirms it. A last resort. */
     SITE_DISCONNECTED("its site is disconnected"),
     /** The instance is not confirmed to be running, and a check could not connect to its port. */
-    UNREACHABLE("no node vouches for it, and its port accepts no connection"),
+    UNREACHABLE("it is unconfirmed, and its port accepts no connection"),
     /** The instance has no port, so it can be listed but not called. */
     NO_PORT("it has no port"),
     /** A filter of the application rejects the instance. */

@@ -15,9 +15,9 @@ import java.util.Optional;
  * Another cluster that is linked to this one. Its state is reported by the local link nodes, which
  * are the nodes that connect to other sites. Immutable.
  *
- * <p>A link node imports the other site's instances and {@linkplain HeldInstances announces} them
- * locally. They carry the name of their {@linkplain io.gossipdiscovery.model.Instance#site site},
- * and callers find them under names such as {@code orders--west}.
+ * <p>A link node imports the other site's instances and {@linkplain ExternalInstances registers}
+ * them locally. They carry the name of their {@linkplain io.gossipdiscovery.model.Instance#site
+ * site}, and callers find them under names such as {@code orders--west}.
  *
  * @param links one for each link node, sorted by node. Not empty
  * @param services the sorted names of the imported services, such as {@code orders--west}

@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Sends events and questions (requests that expect an answer) to members, including this node.
+ * Sends events and queries, which expect a response, to members, including this node.
  *
  * <pre>{@code
  * Messaging messaging = node.messaging();
@@ -23,13 +23,14 @@ import java.util.function.Predicate;
  * messaging.onEventsLost(lost -> prices.clear());
  * messaging.publish("prices.changed", new byte[0]);
  *
- * messaging.answer("prices.size", question -> new byte[] {(byte) prices.size()});
- * Answers sizes = messaging.ask("prices.size", new byte[0], Duration.ofSeconds(2)).join();
+ * messaging.respond("prices.size", query -> new byte[] {(byte) prices.size()});
+ * QueryResponses sizes = messaging.query("prices.size", new byte[0], Duration.ofSeconds(2)).join();
  * }</pre>
  *
- * <p>Every member can publish and ask. Thread-safe. The subscribers of one {@link EventQueue} share
- * a thread, which keeps their events in order. Handlers do not wait for each other. If a subscriber
- * or handler throws, the exception is logged. Only this library implements this interface.
+ * <p>Every member can publish and query. Thread-safe. The subscribers of one {@link EventQueue}
+ * share a thread, which keeps their events in order. Handlers do not wait for each other. If a
+ * subscriber or handler throws, the exception is logged. Only this library implements this
+ * interface.
  *
  * @since 0.1.0
  */
@@ -72,38 +73,42 @@ public interface Messaging {
      */
     EventQueue newEventQueue(String name);
 
-    /** Asks all live members, see {@link #ask(String, byte[], Predicate, BiConsumer, Duration)}. */
-    CompletableFuture<Answers> ask(String name, byte[] payload, Duration timeout);
+    /**
+     * Queries all live members, see {@link #query(String, byte[], Predicate, BiConsumer,
+     * Duration)}.
+     */
+    CompletableFuture<QueryResponses> query(String name, byte[] payload, Duration timeout);
 
     /**
-     * Sends a request to the selected live members. The future completes when all have answered, or
-     * on timeout. It does not wait for a member whose process has ended. {@link Answers#missing}
-     * lists the members that did not answer. A handler gets the request at most once.
+     * Sends a request to the selected live members. The future completes when all have responded,
+     * or on timeout. It does not wait for a member whose process has ended. {@link
+     * QueryResponses#missing} lists the members that did not respond. A handler gets the request at
+     * most once.
      *
      * <p>The future completes on a thread of this node. It is cancelled if this node fails or is
      * closed first.
      *
      * @param payload at most 64 KB; must not be changed afterwards
      * @param members selects members, for example by service, zone or label
-     * @param onAnswer receives each answer when it arrives, one at a time. The future does not wait
-     *     for it
+     * @param onResponse receives each response when it arrives, one at a time. The future does not
+     *     wait for it
      * @throws IllegalArgumentException if the name or the payload is too long
      * @throws IllegalStateException if too many requests are pending, or if this node has left or
      *     is closed
      */
-    CompletableFuture<Answers> ask(
+    CompletableFuture<QueryResponses> query(
             String name,
             byte[] payload,
             Predicate<Member> members,
-            BiConsumer<NodeId, byte[]> onAnswer,
+            BiConsumer<NodeId, byte[]> onResponse,
             Duration timeout);
 
     /**
-     * Registers the handler for {@link #ask} requests with this name, replacing any previous one.
-     * The handler gets one request at a time, on a thread of this node.
+     * Registers the handler for {@linkplain #query queries} with this name, replacing any previous
+     * one. The handler gets one request at a time, on a thread of this node.
      *
      * @param handler maps the request payload to the response payload: at most 64 KB, or null if
-     *     this member has no answer
+     *     this member has no response
      */
-    Subscription answer(String name, Function<byte[], byte @Nullable []> handler);
+    Subscription respond(String name, Function<byte[], byte @Nullable []> handler);
 }

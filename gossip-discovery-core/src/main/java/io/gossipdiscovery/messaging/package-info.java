@@ -1,5 +1,5 @@
 /**
- * Events and questions between the nodes of a cluster.
+ * Events and queries between the nodes of a cluster.
  *
  * <pre>{@code
  * node.messaging().subscribe("prices.changed", event -> prices.clear());

@@ -176,7 +176,7 @@ public final class Instance {
         return secure;
     }
 
-    /** Returns the status that the instance announces. */
+    /** Returns the status that the instance reports. */
     public InstanceStatus status() {
         return status;
     }
@@ -285,8 +285,9 @@ public final class Instance {
     }
 
     /**
-     * Returns a copy that is marked as running in another site. A node can announce such an
-     * instance through {@code GossipDiscovery.held()}, but cannot register it as its own.
+     * Returns a copy that is marked as running in another site. A node can register such an
+     * instance through {@code GossipDiscovery.externalInstances()}, but cannot register it as its
+     * own.
      */
     @UnstableApi
     public Instance withRemote(Remote remote) {

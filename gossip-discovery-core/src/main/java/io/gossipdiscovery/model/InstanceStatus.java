@@ -1,8 +1,8 @@
 package io.gossipdiscovery.model;
 
 /**
- * The announced status of an instance. Callers use UP instances, or DRAINING ones if they can use
- * no other.
+ * The reported status of an instance. Callers use UP instances, or DRAINING ones if they can use no
+ * other.
  *
  * @since 0.1.0
  */

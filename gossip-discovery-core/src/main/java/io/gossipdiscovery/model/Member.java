@@ -93,13 +93,13 @@ public record Member(
     }
 
     /**
-     * Returns the instances that the member announces on behalf of other processes. An instance
-     * that it has recently withdrawn is still included, as an entry that marks the removal (a
+     * Returns the instances that the member registers on behalf of other processes. An instance
+     * that it has recently deregistered is still included, as an entry that marks the removal (a
      * tombstone).
      */
     @UnstableApi
-    public List<HeldInstance> held() {
-        return metadata.isPresent() ? metadata.get().held() : List.of();
+    public List<ExternalInstance> externalInstances() {
+        return metadata.isPresent() ? metadata.get().externalInstances() : List.of();
     }
 
     /**

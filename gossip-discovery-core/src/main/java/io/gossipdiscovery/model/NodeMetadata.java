@@ -16,8 +16,8 @@ import java.util.TreeMap;
  * @param version grows with each change
  * @param labels facts about the node, such as {@link #REGION}
  * @param instances its own instances, in the order of their registration
- * @param held the instances that the node announces on behalf of other processes, in {@link
- *     HeldInstance#ORDER}
+ * @param externalInstances the instances that the node registers on behalf of other processes, in
+ *     {@link ExternalInstance#ORDER}
  * @param links the state of the node's links to other sites, sorted by the name of the other site
  * @param problems what the node has found wrong with itself, at most one of each kind, sorted by
  *     kind
@@ -28,7 +28,7 @@ public record NodeMetadata(
         long version,
         SortedMap<String, String> labels,
         List<Instance> instances,
-        List<HeldInstance> held,
+        List<ExternalInstance> externalInstances,
         List<SiteLink> links,
         List<NodeProblem> problems) {
     /** Label for the region or data center. */
@@ -51,7 +51,7 @@ public record NodeMetadata(
         labels = Limits.checkMetadata("labels", labels);
         Limits.check("a node", instances.size(), "instances", Limits.INSTANCES);
         instances = List.copyOf(instances);
-        held = List.copyOf(held);
+        externalInstances = List.copyOf(externalInstances);
         Limits.check("a node", links.size(), "links", Limits.LINKS);
         links = List.copyOf(links);
         problems = problems.stream().sorted(Comparator.comparing(NodeProblem::kind)).toList();
@@ -62,13 +62,13 @@ public record NodeMetadata(
             long version,
             SortedMap<String, String> labels,
             List<Instance> instances,
-            List<HeldInstance> held,
+            List<ExternalInstance> externalInstances,
             List<SiteLink> links) {
-        this(version, labels, instances, held, links, List.of());
+        this(version, labels, instances, externalInstances, links, List.of());
     }
 
     /**
-     * Creates the metadata of a node that announces only its own instances and has no links to
+     * Creates the metadata of a node that registers only its own instances and has no links to
      * other sites.
      */
     public NodeMetadata(long version, SortedMap<String, String> labels, List<Instance> instances) {
@@ -82,14 +82,14 @@ public record NodeMetadata(
 
     /** Returns a copy with the given instances and an incremented version. */
     public NodeMetadata next(List<Instance> instances) {
-        return new NodeMetadata(version + 1, labels, instances, held, links, problems);
+        return new NodeMetadata(version + 1, labels, instances, externalInstances, links, problems);
     }
 
     /**
-     * Returns whether the node announces instances on behalf of other processes or has links to
+     * Returns whether the node registers instances on behalf of other processes or has links to
      * other sites.
      */
     public boolean speaksForOthers() {
-        return !held.isEmpty() || !links.isEmpty();
+        return !externalInstances.isEmpty() || !links.isEmpty();
     }
 }

@@ -1,4 +1,4 @@
-/** The plain values in which a route is handed to a load balancer. */
+/** The plain values in which a selection is handed to a load balancer. */
 @NullMarked
 package io.gossipdiscovery.routing;
 

@@ -29,7 +29,8 @@ class MessagingValuesTest {
                 .isThrownBy(() -> new EventsLost(null, 1, 1))
                 .withMessage("publisher");
         assertThatNullPointerException()
-                .isThrownBy(() -> new Answers(Collections.singletonMap(ONE, null), List.of()))
+                .isThrownBy(
+                        () -> new QueryResponses(Collections.singletonMap(ONE, null), List.of()))
                 .withMessage("a payload in answers");
     }
 
@@ -45,11 +46,11 @@ class MessagingValuesTest {
         given.put(ONE, NOTHING);
         List<NodeId> missing = new ArrayList<>();
 
-        Answers answers = new Answers(given, missing);
+        QueryResponses responses = new QueryResponses(given, missing);
         given.clear();
         missing.add(ONE);
 
-        assertThat(answers.answers().keySet()).containsExactly(TWO, ONE);
-        assertThat(answers.missing()).isEmpty();
+        assertThat(responses.responses().keySet()).containsExactly(TWO, ONE);
+        assertThat(responses.missing()).isEmpty();
     }
 }

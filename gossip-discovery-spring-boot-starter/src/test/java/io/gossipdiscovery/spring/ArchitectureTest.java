@@ -42,7 +42,7 @@ class ArchitectureTest {
                     List.of("discovery", "events"),
                     List.of("node"),
                     List.of("network"),
-                    List.of("settings"),
+                    List.of("properties"),
                     List.of("spi"));
 
     private static final JavaClasses CLASSES =

@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

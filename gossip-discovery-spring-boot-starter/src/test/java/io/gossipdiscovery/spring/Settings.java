@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring;
 
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
@@ -8,7 +8,7 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Binds settings like Spring Boot. */
+/** Binds properties like Spring Boot. */
 public final class Settings {
     private Settings() {}
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.events.GossipEvents;
-import io.gossipdiscovery.spring.events.QuestionHandler;
+import io.gossipdiscovery.spring.events.QueryHandler;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 
@@ -74,9 +74,9 @@ class SpringHabitsTest {
 
         assertThat(shop.getBean(Listener.class).received).containsExactly(new Price(3));
         assertThat(
-                        events.ask(new Price(4), Integer.class, Duration.ofSeconds(1))
+                        events.query(new Price(4), Integer.class, Duration.ofSeconds(1))
                                 .join()
-                                .answers()
+                                .responses()
                                 .values())
                 .containsExactly(8);
     }
@@ -118,8 +118,8 @@ class SpringHabitsTest {
         }
 
         @Bean
-        QuestionHandler<Price> doubled() {
-            return new QuestionHandler<>(Price.class, price -> 2 * price.euros());
+        QueryHandler<Price> doubled() {
+            return new QueryHandler<>(Price.class, price -> 2 * price.euros());
         }
     }
 }

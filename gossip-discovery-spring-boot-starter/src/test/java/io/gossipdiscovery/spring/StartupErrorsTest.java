@@ -48,7 +48,7 @@ class StartupErrorsTest {
                 "service-name=bad_name|service-name is 'bad_name'|letters, digits",
                 "registration.health-group=nonsense|registration.health-group is 'nonsense'|group.nonsense.include"
             })
-    void anInvalidSettingIsNamedWithItsFix(
+    void anInvalidPropertyIsNamedWithItsFix(
             String setting, String problem, String fix, CapturedOutput output) {
         startFails("gossip.discovery." + setting);
 

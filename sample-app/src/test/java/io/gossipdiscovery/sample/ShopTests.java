@@ -13,7 +13,7 @@ import org.springframework.test.context.ActiveProfiles;
 
 import java.net.URI;
 
-/** Runs {@code shop} in a cluster in memory, whose two other nodes announce {@code orders}. */
+/** Runs {@code shop} in a cluster in memory, whose two other nodes register {@code orders}. */
 @SpringBootTest
 @ActiveProfiles("shop")
 @GossipTest(nodes = 2)

@@ -9,7 +9,7 @@ import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.ProblemKind;
@@ -57,11 +57,13 @@ class BridgeProblemsTest {
         Bridge bridge = Bridge.start(node, BridgeConfig.create().withPort(Api.EUREKA, "0"));
         try (bridge) {
             for (int i = 0; i < 2048; i++) {
-                node.held().hold(client.withId("id-" + i).withPort(1 + i), Holding.ELSEWHERE);
+                node.externalInstances()
+                        .register(
+                                client.withId("id-" + i).withPort(1 + i), ExternalState.ELSEWHERE);
             }
             awaitKinds(ProblemKind.BRIDGE_FULL);
 
-            node.held().release(client.withId("id-0").key());
+            node.externalInstances().release(client.withId("id-0").key());
 
             awaitKinds();
         }

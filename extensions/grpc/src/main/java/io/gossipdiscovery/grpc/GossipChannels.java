@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * ManagedChannel orders = GossipChannels.newBuilder(node, "gossip:///orders", credentials).build();
  * }</pre>
  *
- * <p>A channel calls only instances that announce a gRPC port. That is the metadata {@code
+ * <p>A channel calls only instances that register a gRPC port. That is the metadata {@code
  * gRPC_port}, or the instance's port if the metadata {@code scheme} is {@code grpc} or {@code
  * grpcs}. If there is no such instance, calls fail with {@code UNAVAILABLE}.
  *

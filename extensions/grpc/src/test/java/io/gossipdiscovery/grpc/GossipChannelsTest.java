@@ -13,7 +13,7 @@ import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.grpc.internal.SteadyPolicyProvider;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.SiteLink;
@@ -97,7 +97,7 @@ class GossipChannelsTest {
     @Test
     void callsFailoverAndComeBack() throws IOException {
         Instance a = register("a");
-        node.held()
+        node.externalInstances()
                 .announce(
                         new SiteLink(
                                 "eu",
@@ -108,12 +108,12 @@ class GossipChannelsTest {
                                 Duration.ZERO,
                                 ""));
         for (String far : List.of("x", "y")) {
-            node.held()
-                    .hold(
+            node.externalInstances()
+                    .register(
                             instance(far, server(far))
                                     .withMetadata(Map.of("scheme", "grpc"))
                                     .withRemote(new Instance.Remote("us", false, true, 0)),
-                            Holding.ELSEWHERE);
+                            ExternalState.ELSEWHERE);
         }
         ManagedChannel channel = build(orders());
         ManagedChannel there = build(GossipChannels.newBuilder(node, ORDERS + "--us", PLAIN));
@@ -275,13 +275,13 @@ class GossipChannelsTest {
     }
 
     @Test
-    void onlyAnAnnouncedGrpcPortIsCalled() throws IOException {
+    void onlyARegisteredGrpcPortIsCalled() throws IOException {
         Instance http = instance("http", server("http")).withMetadata(Map.of());
         node.register(http);
         node.register(http.withId("large").withMetadata(Map.of("gRPC_port", "65536")));
         node.register(http.withId("text").withMetadata(Map.of("gRPC_port", "x", "scheme", "grpc")));
         ManagedChannel channel = build(orders());
-        awaitUnavailable(channel, "orders/http: it announces no gRPC port");
+        awaitUnavailable(channel, "orders/http: it registers no gRPC port");
 
         String port = String.valueOf(server("grpc").getPort());
         node.register(
@@ -324,7 +324,7 @@ class GossipChannelsTest {
 
     @Test
     @Tag("slow")
-    void tlsChecksTheNameOfTheServiceWhateverTheInstanceAnnounces(@TempDir Path folder)
+    void tlsChecksTheNameOfTheServiceWhateverTheInstanceRegisters(@TempDir Path folder)
             throws Exception {
         KeyStore store = certificate(folder, "dns:orders,ip:127.0.0.1");
         KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
@@ -452,7 +452,7 @@ class GossipChannelsTest {
     private Instance register(String name) throws IOException {
         Instance instance = instance(name, server(name));
         node.register(instance);
-        await().until(() -> node.route("orders").instances().contains(instance));
+        await().until(() -> node.select("orders").instances().contains(instance));
         return instance;
     }
 

@@ -8,7 +8,7 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.test.internal.MemoryCluster;
@@ -51,19 +51,19 @@ class GossipTestClusterTest {
             nodes.register(0, Instance.of("stock", "stock-1", "127.0.0.1", 8081));
             nodes.awaitConverged();
 
-            assertThat(nodes.node(2).route("stock").instances()).hasSize(1);
+            assertThat(nodes.node(2).select("stock").instances()).hasSize(1);
         }
     }
 
     @Test
-    void aHeldInstanceDoesNotKeepTheNodesFromAgreeing() {
-        Instance held = Instance.of("ledger--us", "far", "127.0.0.1", 80);
-        cluster.node(0).held().hold(held, Holding.ELSEWHERE);
-        await().until(() -> cluster.node(1).route("ledger--us").instances().contains(held));
+    void anExternalInstanceDoesNotKeepTheNodesFromAgreeing() {
+        Instance external = Instance.of("ledger--us", "far", "127.0.0.1", 80);
+        cluster.node(0).externalInstances().register(external, ExternalState.ELSEWHERE);
+        await().until(() -> cluster.node(1).select("ledger--us").instances().contains(external));
 
         cluster.awaitConverged();
 
-        cluster.node(0).held().withdraw(held.key());
+        cluster.node(0).externalInstances().deregister(external.key());
     }
 
     @Test
@@ -139,7 +139,7 @@ class GossipTestClusterTest {
         cluster.awaitConverged();
 
         assertThat(seenBy(cluster.node(3))).containsExactly("0", "3");
-        assertThat(cluster.node(3).route("cart").entries()).hasSize(1);
+        assertThat(cluster.node(3).select("cart").entries()).hasSize(1);
     }
 
     @Test
@@ -188,7 +188,7 @@ class GossipTestClusterTest {
 
     /** The ids of the instances that callers of this node get. */
     private static List<String> seenBy(GossipDiscovery node) {
-        return node.route("stock").entries().stream()
+        return node.select("stock").entries().stream()
                 .map(listing -> listing.instance().id())
                 .sorted()
                 .toList();

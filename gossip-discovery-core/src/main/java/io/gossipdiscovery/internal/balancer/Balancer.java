@@ -119,7 +119,7 @@ public final class Balancer<T> {
 
     /** Records the start of a call. The application may have chosen the instance itself. */
     public synchronized Call<T> start(T instance, long nowNanos) {
-        InstanceRecord record = instances.memberOf(instance, nowNanos).record();
+        TrackedInstance record = instances.memberOf(instance, nowNanos).record();
         Call<T> call = new Call<>(this, instance, record, nowNanos);
         instances.start(call);
         recentCalls.markInUse(nowNanos);
@@ -133,7 +133,7 @@ public final class Balancer<T> {
             return;
         }
         call.hasEnded = true;
-        InstanceRecord record = call.record;
+        TrackedInstance record = call.record;
         // A call that is cancelled long before a response is due has not timed out. For example,
         // Mono.zip cancels its other calls as soon as one fails.
         boolean isEarly = failure == null && record.group.isEarly(nowNanos - call.startNanos);
@@ -177,7 +177,7 @@ public final class Balancer<T> {
     /** Asks for a check of an instance, for clients that cannot report a failed connection. */
     public synchronized void requestCheck(T instance, long nowNanos) {
         recentCalls.markInUse(nowNanos);
-        InstanceRecord record = instances.memberOf(instance, nowNanos).record();
+        TrackedInstance record = instances.memberOf(instance, nowNanos).record();
         instances.ejections.want(record, ConnectionFailure.BROKEN);
     }
 
@@ -215,7 +215,7 @@ public final class Balancer<T> {
      * not wait for a concurrent pick.
      */
     public boolean hasSucceededSince(Target target, long nanos) {
-        InstanceRecord record = instances.listed.get(target);
+        TrackedInstance record = instances.listed.get(target);
         Long succeededNanos = record == null ? null : record.succeededNanos;
         return succeededNanos != null && succeededNanos - nanos >= 0;
     }

@@ -13,11 +13,11 @@ public final class Call<T> {
     private final Balancer<T> balancer;
     private final T instance;
 
-    final InstanceRecord record;
+    final TrackedInstance record;
     final long startNanos;
     boolean hasEnded;
 
-    Call(Balancer<T> balancer, T instance, InstanceRecord record, long startNanos) {
+    Call(Balancer<T> balancer, T instance, TrackedInstance record, long startNanos) {
         this.balancer = balancer;
         this.instance = instance;
         this.record = record;

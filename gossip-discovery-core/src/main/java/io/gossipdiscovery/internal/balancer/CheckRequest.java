@@ -7,7 +7,7 @@ package io.gossipdiscovery.internal.balancer;
  *     TLS handshake
  * @param isUrgent whether the instance was just ejected, and the check must confirm or lift that
  */
-public record CheckRequest(InstanceRecord record, ConnectionFailure seen, boolean isUrgent) {
+public record CheckRequest(TrackedInstance record, ConnectionFailure seen, boolean isUrgent) {
     public Target target() {
         return record.target;
     }

@@ -27,9 +27,9 @@ final class EjectionTracker {
     /**
      * The ejected instances, oldest ejection first, which is also the order in which they expire.
      */
-    private final Set<InstanceRecord> ejected = new LinkedHashSet<>();
+    private final Set<TrackedInstance> ejected = new LinkedHashSet<>();
 
-    private final Map<InstanceRecord, CheckRequest> wanted = new LinkedHashMap<>();
+    private final Map<TrackedInstance, CheckRequest> wanted = new LinkedHashMap<>();
 
     /** A copy of {@link #wanted} for readers without the lock. */
     private volatile List<CheckRequest> wantedChecks = List.of();
@@ -48,7 +48,7 @@ final class EjectionTracker {
     /** Readmits the instances whose ejection has expired. */
     void expire(long nowNanos) {
         while (!ejected.isEmpty()) {
-            InstanceRecord first = ejected.iterator().next();
+            TrackedInstance first = ejected.iterator().next();
             if (first.ejection != null && nowNanos - first.ejection.sinceNanos() < maxNanos) {
                 break;
             }
@@ -57,7 +57,7 @@ final class EjectionTracker {
     }
 
     void callFailed(Call<?> call, ConnectionFailure failure, long nowNanos) {
-        InstanceRecord record = call.record;
+        TrackedInstance record = call.record;
         // If the instance has answered another call since this one started, it is reachable, and
         // the failure may be due to overload in this application. Keep using the instance, unless
         // it actually refused the connection.
@@ -71,7 +71,7 @@ final class EjectionTracker {
     }
 
     void callAnswered(Call<?> call, long nowNanos) {
-        InstanceRecord record = call.record;
+        TrackedInstance record = call.record;
         record.answeredNanos = nowNanos;
         Ejection ejection = record.ejection;
         // A response readmits an ejected instance only if the call started after the ejection. An
@@ -85,7 +85,7 @@ final class EjectionTracker {
     }
 
     /** Asks for one connection check of an instance that has not failed. */
-    void want(InstanceRecord record, ConnectionFailure expected) {
+    void want(TrackedInstance record, ConnectionFailure expected) {
         if (maxNanos > 0 && !wanted.containsKey(record)) {
             setWanted(record, new CheckRequest(record, expected, false));
         }
@@ -95,7 +95,7 @@ final class EjectionTracker {
      * Asks for checks of a few siblings of an unreachable instance, so that the outage of a whole
      * site is found by checks rather than by failing calls.
      */
-    void wantSiblings(CheckRequest failed, Collection<InstanceRecord> all) {
+    void wantSiblings(CheckRequest failed, Collection<TrackedInstance> all) {
         all.stream()
                 .filter(it -> it.group == failed.record().group && !wanted.containsKey(it))
                 .limit(CHECKED_SIBLINGS)
@@ -106,7 +106,7 @@ final class EjectionTracker {
         return wantedChecks;
     }
 
-    private void setWanted(InstanceRecord record, @Nullable CheckRequest check) {
+    private void setWanted(TrackedInstance record, @Nullable CheckRequest check) {
         if (check != null || wanted.containsKey(record)) {
             wanted.compute(record, (key, old) -> check);
             wantedChecks = List.copyOf(wanted.values());
@@ -122,7 +122,7 @@ final class EjectionTracker {
             @Nullable ConnectionFailure failure,
             long startNanos,
             long nowNanos) {
-        InstanceRecord record = check.record();
+        TrackedInstance record = check.record();
         if (failure == null || record.isGone) {
             end(record, nowNanos);
             return false;
@@ -141,7 +141,7 @@ final class EjectionTracker {
         return isNew;
     }
 
-    private void eject(InstanceRecord record, ConnectionFailure failure, long nowNanos) {
+    private void eject(TrackedInstance record, ConnectionFailure failure, long nowNanos) {
         if (record.ejection != null) {
             record.ejection = record.ejection.failedAgain(failure, nowNanos);
         } else {
@@ -151,7 +151,7 @@ final class EjectionTracker {
         }
     }
 
-    void end(InstanceRecord record, long nowNanos) {
+    void end(TrackedInstance record, long nowNanos) {
         setWanted(record, null);
         if (ejected.remove(record)) {
             if (record.isEjectionConfirmed) {
@@ -170,7 +170,7 @@ final class EjectionTracker {
      * wrong too.
      */
     private void endAllButRefused(long nowNanos) {
-        for (InstanceRecord record : List.copyOf(ejected)) {
+        for (TrackedInstance record : List.copyOf(ejected)) {
             if (record.ejection != null && record.ejection.failure() != ConnectionFailure.REFUSED) {
                 end(record, nowNanos);
             }

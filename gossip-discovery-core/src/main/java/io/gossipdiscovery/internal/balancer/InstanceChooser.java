@@ -47,7 +47,7 @@ record InstanceChooser(DoubleSupplier random, boolean isAdaptive) {
     /** Returns a better sibling that has spare capacity, or else the instance at the position. */
     private <T> Member<T> redirect(
             List<Member<T>> members, int position, Collection<Target> tried, long nowNanos) {
-        InstanceRecord own = members.get(position).record();
+        TrackedInstance own = members.get(position).record();
         double suspicion = own.detector.suspicion(nowNanos);
         boolean hasBacklog = own.limiter.hasBacklog(nowNanos);
         if (suspicion <= TOLERATED_SUSPICION && !hasBacklog) {
@@ -61,7 +61,7 @@ record InstanceChooser(DoubleSupplier random, boolean isAdaptive) {
         for (int i = 0; i < Math.min(MAX_ASKED, siblings); i++) {
             offset = siblings > MAX_ASKED ? randomBelow(siblings) : (offset + 1) % siblings;
             Member<T> sibling = members.get((position + 1 + offset) % members.size());
-            InstanceRecord other = sibling.record();
+            TrackedInstance other = sibling.record();
             double difference = suspicion - other.detector.suspicion(nowNanos);
             boolean isLessBusy =
                     hasBacklog

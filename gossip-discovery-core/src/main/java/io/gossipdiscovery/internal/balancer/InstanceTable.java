@@ -22,8 +22,8 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 
 /**
- * Keeps an {@link InstanceRecord} for each instance of a service, and groups the instances that are
- * not ejected into priority levels. Not thread-safe.
+ * Keeps an {@link TrackedInstance} for each instance of a service, and groups the instances that
+ * are not ejected into priority levels. Not thread-safe.
  */
 final class InstanceTable<T> {
     /** A failover has ended once no call has gone to a standby or another site for this long. */
@@ -38,11 +38,11 @@ final class InstanceTable<T> {
     final EjectionTracker ejections;
 
     /** A copy of the candidates' records, for readers without the lock. */
-    volatile Map<Target, InstanceRecord> listed = Map.of();
+    volatile Map<Target, TrackedInstance> listed = Map.of();
 
     private final Function<T, Target> targetOf;
     private final DoubleSupplier random;
-    private final Map<Target, InstanceRecord> records = new LinkedHashMap<>();
+    private final Map<Target, TrackedInstance> records = new LinkedHashMap<>();
     private final Map<List<String>, SiblingBaseline> groups = new HashMap<>();
     private final List<Member<T>> members = new ArrayList<>();
     private final Map<T, Member<T>> membersByInstance = new IdentityHashMap<>();
@@ -58,19 +58,19 @@ final class InstanceTable<T> {
         ejections = new EjectionTracker(TimeUnit.NANOSECONDS.convert(ejectionTime), offers::clear);
     }
 
-    Collection<InstanceRecord> records() {
+    Collection<TrackedInstance> records() {
         return records.values();
     }
 
     void update(List<Candidate<T>> latest, long nowNanos) {
-        Map<Target, InstanceRecord> before = new HashMap<>(records);
+        Map<Target, TrackedInstance> before = new HashMap<>(records);
         records.clear();
         members.clear();
         membersByInstance.clear();
         offers.clear();
         for (Candidate<T> candidate : latest) {
             Target target = targetOf.apply(candidate.instance());
-            InstanceRecord record =
+            TrackedInstance record =
                     records.computeIfAbsent(
                             target, it -> carryOver(before, it, candidate, nowNanos));
             Member<T> member = new Member<>(candidate, record);
@@ -78,7 +78,7 @@ final class InstanceTable<T> {
             membersByInstance.put(candidate.instance(), member);
         }
         listed = new HashMap<>(records);
-        for (InstanceRecord gone : before.values()) {
+        for (TrackedInstance gone : before.values()) {
             gone.isGone = true;
             gone.detector.addToGroup(-1);
             ejections.end(gone, nowNanos);
@@ -90,13 +90,16 @@ final class InstanceTable<T> {
      * Takes the record of a candidate out of {@code before} if the same process still runs at its
      * address. Otherwise, returns a new one.
      */
-    private InstanceRecord carryOver(
-            Map<Target, InstanceRecord> before, Target target, Candidate<T> latest, long nowNanos) {
-        InstanceRecord record = before.get(target);
+    private TrackedInstance carryOver(
+            Map<Target, TrackedInstance> before,
+            Target target,
+            Candidate<T> latest,
+            long nowNanos) {
+        TrackedInstance record = before.get(target);
         if (record == null
                 || !record.candidate.process().equals(latest.process())
                 || record.group != groupOf(latest)) {
-            record = new InstanceRecord(target, latest, groupOf(latest), random);
+            record = new TrackedInstance(target, latest, groupOf(latest), random);
         }
         boolean isNew = !before.remove(target, record);
         boolean isPromoted = latest.priority().compareTo(record.candidate.priority()) < 0;
@@ -123,13 +126,13 @@ final class InstanceTable<T> {
             return member;
         }
         Target target = targetOf.apply(instance);
-        InstanceRecord record = records.get(target);
+        TrackedInstance record = records.get(target);
         if (record == null) {
             if (records.size() >= members.size() + MAX_UNLISTED) {
                 update(members.stream().map(Member::candidate).toList(), nowNanos);
             }
             Candidate<T> unlisted = Candidate.of(instance, Priority.HEALTHY);
-            record = new InstanceRecord(target, unlisted, groupOf(unlisted), random);
+            record = new TrackedInstance(target, unlisted, groupOf(unlisted), random);
             records.put(target, record);
         }
         return new Member<>(record.candidate.withInstance(instance), record);

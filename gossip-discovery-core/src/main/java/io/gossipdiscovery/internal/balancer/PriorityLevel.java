@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 public final class PriorityLevel<T> {
     /** An instance together with its call statistics. */
-    record Member<T>(Candidate<T> candidate, InstanceRecord record) {}
+    record Member<T>(Candidate<T> candidate, TrackedInstance record) {}
 
     final List<Member<T>> members;
 

@@ -43,7 +43,7 @@ final class RecoveryTrials {
      * The instance that received the latest trial call, which is preferred for the next one. Null
      * if that call failed.
      */
-    private @Nullable InstanceRecord latest;
+    private @Nullable TrackedInstance latest;
 
     private boolean isRunning;
 
@@ -109,7 +109,7 @@ final class RecoveryTrials {
         return chosen;
     }
 
-    void callEnded(InstanceRecord record, Outcome outcome) {
+    void callEnded(TrackedInstance record, Outcome outcome) {
         if (isRunning && record == latest) {
             isRunning = false;
             boolean hasFailedBefore = record.health.failureRate() >= HealthScore.RECOVERED_RATE;

@@ -30,17 +30,17 @@ final class Reporter {
     private boolean hasLeftSite;
 
     /** The instance of the latest call, if it was already failing when that call started. */
-    private @Nullable InstanceRecord calledWhileFailing;
+    private @Nullable TrackedInstance calledWhileFailing;
 
     Reporter(InstanceTable<?> instances) {
         this.instances = instances;
     }
 
-    void add(Kind kind, InstanceRecord record, String text) {
+    void add(Kind kind, TrackedInstance record, String text) {
         events.offer(new BalancerEvent(kind, record.target, text));
     }
 
-    void callStarted(InstanceRecord record, long nowNanos) {
+    void callStarted(TrackedInstance record, long nowNanos) {
         calledWhileFailing = record.health.at(nowNanos) == 0 ? record : null;
         String site = record.candidate.site();
         if (!site.isEmpty() && !hasLeftSite) {
@@ -53,7 +53,7 @@ final class Reporter {
         }
     }
 
-    void callEnded(InstanceRecord record, boolean wasOutlier) {
+    void callEnded(TrackedInstance record, boolean wasOutlier) {
         if (wasOutlier && !record.detector.isOutlier()) {
             add(Kind.OUTLIER_CLEARED, record, record.whyNoOutlier());
         } else if (!wasOutlier && record.detector.isOutlier()) {
@@ -63,12 +63,12 @@ final class Reporter {
     }
 
     Snapshot snapshot(RecentCalls recent, long nowNanos) {
-        Map<InstanceRecord, Double> shares = shares(nowNanos);
-        Collection<InstanceRecord> all = instances.records();
+        Map<TrackedInstance, Double> shares = shares(nowNanos);
+        Collection<TrackedInstance> all = instances.records();
         double calls = all.stream().mapToDouble(it -> it.startedCalls.at(nowNanos)).sum();
         Map<Target, Ejection> ejections = new HashMap<>();
         Map<Target, CallStatistics> statistics = new HashMap<>();
-        for (InstanceRecord it : all) {
+        for (TrackedInstance it : all) {
             if (it.ejection != null && it.isEjectionConfirmed) {
                 ejections.put(it.target, it.ejection);
             }
@@ -81,11 +81,11 @@ final class Reporter {
                 called, Map.copyOf(ejections), Map.copyOf(statistics), failover(shares));
     }
 
-    private Map<InstanceRecord, Double> shares(long nowNanos) {
+    private Map<TrackedInstance, Double> shares(long nowNanos) {
         return TrafficSplit.byInstance(instances.levels(nowNanos), nowNanos);
     }
 
-    private Optional<Failover> failover(Map<InstanceRecord, Double> shares) {
+    private Optional<Failover> failover(Map<TrackedInstance, Double> shares) {
         Map<String, Double> sites = new LinkedHashMap<>();
         shares.forEach((it, share) -> sites.merge(it.candidate.site(), share, Double::sum));
         sites.remove("");

@@ -43,9 +43,9 @@ final class TrafficSplit {
     }
 
     /** Returns the expected fraction of the calls for each instance that gets any. */
-    static <T> Map<InstanceRecord, Double> byInstance(
+    static <T> Map<TrackedInstance, Double> byInstance(
             List<PriorityLevel<T>> levels, long nowNanos) {
-        Map<InstanceRecord, Double> all = new LinkedHashMap<>();
+        Map<TrackedInstance, Double> all = new LinkedHashMap<>();
         double[] shares = levels.isEmpty() ? new double[0] : of(levels, nowNanos);
         for (int i = 0; i < shares.length; i++) {
             PriorityLevel<T> level = substitute(levels, levels.get(i), nowNanos);

@@ -2,11 +2,11 @@ package io.gossipdiscovery.internal.catalog;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Site;
-import io.gossipdiscovery.internal.catalog.Announcements.Listing;
-import io.gossipdiscovery.internal.catalog.CheckedPorts.Verdict;
+import io.gossipdiscovery.internal.catalog.PortCheckResults.Verdict;
+import io.gossipdiscovery.internal.catalog.RegistrationIndex.Listing;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.SiteLink;
 
@@ -42,11 +42,11 @@ public final class CatalogKeeper {
     private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private CatalogSnapshot catalog = CatalogSnapshot.empty();
-    private final Announcements announcements = new Announcements();
+    private final RegistrationIndex registrations = new RegistrationIndex();
     private final SiteLinks links = new SiteLinks();
-    private final UnconfirmedInstances unconfirmed = new UnconfirmedInstances(announcements, links);
-    private final PortChecks checks = new PortChecks(catalog.lookups);
-    private final CheckedPorts ports = new CheckedPorts(checks);
+    private final UnconfirmedInstances unconfirmed = new UnconfirmedInstances(registrations, links);
+    private final PortCheckScheduler checks = new PortCheckScheduler(catalog.lookups);
+    private final PortCheckResults ports = new PortCheckResults(checks);
 
     private final Map<String, Listing> listings = new HashMap<>();
 
@@ -68,7 +68,7 @@ public final class CatalogKeeper {
     }
 
     /** Returns the schedule of the port checks, to which load balancers are added. */
-    public PortChecks checks() {
+    public PortCheckScheduler checks() {
         return checks;
     }
 
@@ -80,9 +80,9 @@ public final class CatalogKeeper {
     public CatalogSnapshot update(List<Member> latest, long nowNanos) {
         self = latest.isEmpty() ? null : latest.get(0).id().address();
         Map<Address, @Nullable Member> changes = new LinkedHashMap<>();
-        announcements.members().forEach(it -> changes.put(it.id().address(), null));
+        registrations.members().forEach(it -> changes.put(it.id().address(), null));
         latest.forEach(it -> changes.put(it.id().address(), it));
-        changes.entrySet().removeIf(it -> it.getValue() == announcements.memberAt(it.getKey()));
+        changes.entrySet().removeIf(it -> it.getValue() == registrations.memberAt(it.getKey()));
         return apply(changes, nowNanos);
     }
 
@@ -96,10 +96,10 @@ public final class CatalogKeeper {
         Set<String> services = new TreeSet<>();
         changes.forEach(
                 (address, member) -> {
-                    Member before = announcements.memberAt(address);
+                    Member before = registrations.memberAt(address);
                     replying += countIfReplying(member) - countIfReplying(before);
                     links.replace(before, member);
-                    services.addAll(announcements.replace(address, member));
+                    services.addAll(registrations.replace(address, member));
                     services.addAll(unconfirmed.servicesFrom(address));
                 });
         services.forEach(this::relist);
@@ -109,14 +109,14 @@ public final class CatalogKeeper {
     }
 
     private void relist(String service) {
-        List<Announcement> before = listings.getOrDefault(service, NOTHING).listed();
-        Listing now = announcements.listing(service);
+        List<Registration> before = listings.getOrDefault(service, NOTHING).listed();
+        Listing now = registrations.listing(service);
         if (!ports.isEmpty()) {
             now.listed().stream()
                     .filter(it -> it.isNew() && it.instance.site().isEmpty() && !it.isSuspect)
                     .filter(it -> !unconfirmed.hasInstanceAt(it.target))
                     .filter(it -> before.stream().noneMatch(old -> old.target.equals(it.target)))
-                    .forEach(it -> ports.discreditOne(service));
+                    .forEach(it -> ports.distrustOne(service));
         }
         unconfirmed.update(service, before, now);
         listings.compute(
@@ -127,7 +127,7 @@ public final class CatalogKeeper {
     /**
      * Ends the instances whose time has come, and returns the port checks that should start now.
      */
-    public List<PortChecks.Check> advance(long nowNanos) {
+    public List<PortCheckScheduler.Check> advance(long nowNanos) {
         setTime(nowNanos);
         Set<String> services = new HashSet<>();
         boolean isBatchOver = Math.abs(nowNanos - sweptNanos) >= BATCH_NANOS;
@@ -156,11 +156,12 @@ public final class CatalogKeeper {
      * Records the result of a check. Returns true if it is news, so that {@link #advance} should be
      * called soon.
      */
-    public boolean checked(PortChecks.InstanceCheck check, Result result, long nowNanos) {
+    public boolean checked(PortCheckScheduler.InstanceCheck check, Result result, long nowNanos) {
         setTime(nowNanos);
         boolean isFresh = checks.end(check, result == Result.ACCEPTED || result == Result.STALLED);
         // A timeout says nothing about the port if this process was paused meanwhile.
-        boolean wasPaused = nowNanos - check.startNanos() > 2 * PortChecks.TIMEOUT.toNanos();
+        boolean wasPaused =
+                nowNanos - check.startNanos() > 2 * PortCheckScheduler.TIMEOUT.toNanos();
         Result evidence = result == Result.NO_REPLY && wasPaused ? Result.LOCAL_ERROR : result;
         return ports.checked(check.target(), evidence, isFresh, nowNanos);
     }
@@ -171,15 +172,15 @@ public final class CatalogKeeper {
         this.nowNanos = nowNanos;
     }
 
-    private boolean isClosed(Announcement it) {
+    private boolean isClosed(Registration it) {
         return ports.isClosed(it.target, nowNanos) && it.instance.canBeProbed();
     }
 
-    private boolean isAlive(Announcement it) {
+    private boolean isAlive(Registration it) {
         if (it.instance.canBeProbed() && !ports.isFailing(it.target)) {
             return true;
         }
-        for (PortChecks.NamedBalancer source : checks.balancers()) {
+        for (PortCheckScheduler.NamedBalancer source : checks.balancers()) {
             if (source.balancer().hasSucceededSince(it.target, sweptNanos)) {
                 return true;
             }
@@ -204,12 +205,12 @@ public final class CatalogKeeper {
         sites.forEach(it -> states.put(it.name(), it.state()));
 
         for (String service : services) {
-            List<Announcement> inDoubt = new ArrayList<>(unconfirmed.of(service));
+            List<Registration> toCheck = new ArrayList<>(unconfirmed.of(service));
             listings.getOrDefault(service, NOTHING).listed().stream()
-                    .filter(it -> isInDoubt(it, states))
-                    .forEach(inDoubt::add);
-            inDoubt.removeIf(it -> !it.instance.canBeProbed());
-            ports.update(service, inDoubt);
+                    .filter(it -> needsCheck(it, states))
+                    .forEach(toCheck::add);
+            toCheck.removeIf(it -> !it.instance.canBeProbed());
+            ports.update(service, toCheck);
         }
         if (!ports.isEmpty()) {
             ports.setContacts(contacts());
@@ -227,11 +228,11 @@ public final class CatalogKeeper {
     /**
      * Returns whether an instance could get calls, although its member cannot confirm that it runs.
      */
-    private static boolean isInDoubt(Announcement it, Map<String, SiteLink.State> sites) {
+    private static boolean needsCheck(Registration it, Map<String, SiteLink.State> sites) {
         return Router.stateOf(it, isLinked(it, sites), Verdict.UNKNOWN).mayHaveStopped();
     }
 
-    private static boolean isLinked(Announcement it, Map<String, SiteLink.State> sites) {
+    private static boolean isLinked(Registration it, Map<String, SiteLink.State> sites) {
         return it.instance.site().isPresent()
                 && sites.get(it.instance.site().get()) == SiteLink.State.LINKED;
     }
@@ -239,25 +240,26 @@ public final class CatalogKeeper {
     private CatalogSnapshot.Service service(String name, Map<String, SiteLink.State> sites) {
         Listing listing = listings.getOrDefault(name, NOTHING);
         List<CatalogEntry> entries = new ArrayList<>(listing.listed().size());
-        for (Announcement it : listing.listed()) {
+        for (Registration it : listing.listed()) {
             entries.add(entry(it, sites));
         }
         unconfirmed.of(name).forEach(it -> entries.add(entry(it, sites)));
         return new CatalogSnapshot.Service(entries, listing.copies());
     }
 
-    private CatalogEntry entry(Announcement it, Map<String, SiteLink.State> sites) {
-        boolean isChecked = (it.isUnconfirmed || isInDoubt(it, sites)) && it.instance.canBeProbed();
+    private CatalogEntry entry(Registration it, Map<String, SiteLink.State> sites) {
+        boolean isChecked =
+                (it.isUnconfirmed || needsCheck(it, sites)) && it.instance.canBeProbed();
         Verdict port = isChecked ? ports.verdict(it.target) : Verdict.UNKNOWN;
         return it.entry(Router.stateOf(it, isLinked(it, sites), port), port == Verdict.ANSWERING);
     }
 
     private static int countIfReplying(@Nullable Member member) {
-        return Announcements.isReplying(member) ? 1 : 0;
+        return RegistrationIndex.isReplying(member) ? 1 : 0;
     }
 
     private @Nullable Member self() {
-        return self == null ? null : announcements.memberAt(self);
+        return self == null ? null : registrations.memberAt(self);
     }
 
     private int peers() {
@@ -268,11 +270,11 @@ public final class CatalogKeeper {
     private int contacts() {
         boolean hasClient =
                 Stream.ofNullable(self())
-                        .flatMap(it -> it.held().stream())
+                        .flatMap(it -> it.externalInstances().stream())
                         .anyMatch(
                                 it ->
-                                        it.holding() == Holding.ELSEWHERE
-                                                && !it.isWithdrawn()
+                                        it.state() == ExternalState.ELSEWHERE
+                                                && !it.isDeregistered()
                                                 && it.instance().site().isEmpty());
         return peers() + (hasClient ? 1 : 0);
     }

@@ -2,9 +2,9 @@ package io.gossipdiscovery.internal.catalog;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.catalog.Site;
-import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.ServiceName;
@@ -51,7 +51,7 @@ public final class CatalogSnapshot implements Catalog {
      */
     private final Optional<String> lastHome;
 
-    /** Shared by all snapshots of a node, because it caches the routes. */
+    /** Shared by all snapshots of a node, because it caches the selections. */
     private final Router router;
 
     /** Shared by all snapshots of a node. */
@@ -62,9 +62,9 @@ public final class CatalogSnapshot implements Catalog {
     /**
      * The entries of one service in all sites.
      *
-     * @param copies the copies of each held instance, the winner first
+     * @param copies the copies of each external instance, the winner first
      */
-    record Service(List<CatalogEntry> entries, Map<Instance.Key, List<Announcement>> copies) {}
+    record Service(List<CatalogEntry> entries, Map<Instance.Key, List<Registration>> copies) {}
 
     /**
      * The answers to the lookups of one service.
@@ -77,7 +77,7 @@ public final class CatalogSnapshot implements Catalog {
             Map<String, List<CatalogEntry>> bySite,
             List<CatalogEntry> imports,
             List<CatalogEntry> failover,
-            Map<Instance.Key, List<Announcement>> copies) {
+            Map<Instance.Key, List<Registration>> copies) {
 
         /** Imports are left out if there is no link to their site. */
         Lists next(Service service, List<Site> sites) {
@@ -283,13 +283,13 @@ public final class CatalogSnapshot implements Catalog {
     }
 
     @Override
-    public Route route(String service) {
-        return router.route(this, service);
+    public Selection select(String service) {
+        return router.select(this, service);
     }
 
     @Override
-    public Route route(String service, Predicate<Instance> filter) {
-        return router.withFilter(filter).route(this, service);
+    public Selection select(String service, Predicate<Instance> filter) {
+        return router.withFilter(filter).select(this, service);
     }
 
     @Override
@@ -308,24 +308,25 @@ public final class CatalogSnapshot implements Catalog {
     }
 
     /**
-     * Returns the best copy or withdrawal of a held instance that is not from {@code self}, or null
-     * if there is none. An unconfirmed instance counts as a copy, so that it keeps its claim when
-     * this node takes it over.
+     * Returns the best copy or deregistration of an external instance that is not from {@code
+     * self}, or null if there is none. An unconfirmed instance counts as a copy, so that it keeps
+     * its version when this node takes it over.
      */
-    @Nullable HeldInstance heldByOthers(Instance.Key key, NodeId self) {
+    @Nullable ExternalInstance registeredByOthers(Instance.Key key, NodeId self) {
         Lists lists = find(key.service());
-        List<Announcement> copies = lists.copies.get(key);
+        List<Registration> copies = lists.copies.get(key);
         if (copies != null) {
             return copies.stream()
                     .filter(it -> !it.node.equals(self))
                     .findFirst()
-                    .map(it -> it.held)
+                    .map(it -> it.external)
                     .orElse(null);
         }
         for (CatalogEntry it : key.site().isEmpty() ? lists.local : lists.imports) {
-            if (!it.isAnnounced() && it.isHeld() && it.instance().key().equals(key)) {
-                CatalogEntry.Hold hold = it.hold().orElseThrow();
-                return new HeldInstance(it.instance(), hold.holding(), hold.claim(), false);
+            if (!it.isRegistered() && it.isExternal() && it.instance().key().equals(key)) {
+                CatalogEntry.External details = it.external().orElseThrow();
+                return new ExternalInstance(
+                        it.instance(), details.state(), details.version(), false);
             }
         }
         return null;

@@ -19,12 +19,12 @@ import static io.gossipdiscovery.catalog.InstanceState.UP;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.balancer.PriorityLevel;
 import io.gossipdiscovery.internal.balancer.Snapshot;
 import io.gossipdiscovery.internal.balancer.Target;
-import io.gossipdiscovery.internal.catalog.CheckedPorts.Verdict;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.internal.catalog.PortCheckResults.Verdict;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Candidate;
@@ -44,7 +44,7 @@ import java.util.function.Predicate;
 
 /**
  * Decides whether an instance gets calls. {@link #stateOf} gives each instance its state, and
- * {@link #route} turns the states into priorities:
+ * {@link #select} turns the states into priorities:
  *
  * <ol>
  *   <li><em>Healthy</em> are the instances of this site that are up.
@@ -53,19 +53,19 @@ import java.util.function.Predicate;
  * </ol>
  *
  * <p>An instance in any other state gets no calls. A load balancer chooses among the candidates of
- * the route, and may avoid some because of the outcome of its calls.
+ * the selection, and may avoid some because of the outcome of its calls.
  *
  * <p>Thread-safe, and takes no lock while nothing changes. Each {@code with} method returns a new
- * router. Reuse a router, because it caches its routes.
+ * router. Reuse a router, because it caches its selections.
  */
 public final class Router {
-    private static final Route EMPTY =
-            new Route(List.of(), List.of(), Map.of(), Map.of(), Optional.empty(), false);
+    private static final Selection EMPTY =
+            new Selection(List.of(), List.of(), Map.of(), Map.of(), Optional.empty(), false);
 
     /**
      * The number of cache entries allowed beyond those needed for the services in the catalog.
      * Extra entries come from lookups of unknown services and from services that have disappeared.
-     * Above this limit, the whole route cache is cleared.
+     * Above this limit, the whole selection cache is cleared.
      */
     private static final int MAX_OUTDATED = 64;
 
@@ -93,8 +93,8 @@ public final class Router {
     private final boolean recordsLookups;
     private final Map<String, Cached> cache = new ConcurrentHashMap<>();
 
-    /** A route, and the lists from which it was computed. */
-    private record Cached(List<CatalogEntry> all, List<CatalogEntry> remote, Route route) {}
+    /** A selection, and the lists from which it was computed. */
+    private record Cached(List<CatalogEntry> all, List<CatalogEntry> remote, Selection selection) {}
 
     private Router(
             Predicate<Instance> filter,
@@ -116,7 +116,7 @@ public final class Router {
      * Returns a router that also leaves out the instances which this filter rejects.
      *
      * @param filter must depend on the instance only, because its answer is kept until an instance
-     *     of the service changes. Runs on the thread of {@link #route}, which passes on its
+     *     of the service changes. Runs on the thread of {@link #select}, which passes on its
      *     exceptions
      */
     public Router withFilter(Predicate<Instance> filter) {
@@ -140,8 +140,8 @@ public final class Router {
     }
 
     /**
-     * Returns a router whose routes do not count as {@linkplain RecentLookups lookups}. It is for
-     * code that follows all changes, whether or not anybody needs the service.
+     * Returns a router whose selections do not count as {@linkplain RecentLookups lookups}. It is
+     * for code that follows all changes, whether or not anybody needs the service.
      */
     public Router inBackground() {
         return new Router(filter, needsPort, failsOver, false);
@@ -152,7 +152,7 @@ public final class Router {
      *
      * @param isLinked whether the instance is an import, and a link to its site works
      */
-    static InstanceState stateOf(Announcement it, boolean isLinked, Verdict port) {
+    static InstanceState stateOf(Registration it, boolean isLinked, Verdict port) {
         InstanceStatus status = it.instance.status();
         if (status != InstanceStatus.UP && status != InstanceStatus.DRAINING) {
             return InstanceState.valueOf(status.name());
@@ -164,7 +164,7 @@ public final class Router {
             return SITE_DISCONNECTED;
         }
         if (it.isUnconfirmed) {
-            return it.held == null ? DEAD : UNCONFIRMED;
+            return it.external == null ? DEAD : UNCONFIRMED;
         }
         if (it.isSuspect) {
             return SUSPECT;
@@ -175,15 +175,15 @@ public final class Router {
         if (it.isFlapping) {
             return FLAPPING;
         }
-        return it.is(Holding.OVERDUE) ? OVERDUE : UP;
+        return it.is(ExternalState.OVERDUE) ? OVERDUE : UP;
     }
 
     /**
      * Returns the instances of a service that get calls now.
      *
-     * @param service the name, in any case. If it is unknown, the route has no instances
+     * @param service the name, in any case. If it is unknown, the selection has no instances
      */
-    public Route route(Catalog catalog, String service) {
+    public Selection select(Catalog catalog, String service) {
         List<CatalogEntry> all = catalog.all(service);
         List<CatalogEntry> remote = failsOver ? catalog.remote(service) : List.of();
         if (all.isEmpty() && remote.isEmpty()) {
@@ -196,14 +196,14 @@ public final class Router {
         Cached last = cache.get(name);
         // Compare by identity: the catalog reuses a list until an instance changes.
         if (last != null && last.all == all && last.remote == remote) {
-            return last.route;
+            return last.selection;
         }
-        Route route = route(all, remote);
+        Selection selection = select(all, remote);
         if (last == null && cache.size() > MAX_OUTDATED && cache.size() > cacheLimit(catalog)) {
             cache.clear();
         }
-        cache.put(name, new Cached(all, remote, route));
-        return route;
+        cache.put(name, new Cached(all, remote, selection));
+        return selection;
     }
 
     private static int cacheLimit(Catalog catalog) {
@@ -211,7 +211,7 @@ public final class Router {
         return 2 * catalog.services().size() + imported + MAX_OUTDATED;
     }
 
-    private Route route(List<CatalogEntry> all, List<CatalogEntry> remote) {
+    private Selection select(List<CatalogEntry> all, List<CatalogEntry> remote) {
         Map<CatalogEntry, InstanceState> here = new LinkedHashMap<>();
         Map<CatalogEntry, InstanceState> elsewhere = new LinkedHashMap<>();
         all.forEach(it -> here.put(it, stateForCalls(it)));
@@ -231,7 +231,7 @@ public final class Router {
                         .findFirst()
                         .filter(it -> !it.site().isEmpty())
                         .map(it -> new Failover(0, Map.of(it.site(), 1.0)));
-        return routeOf(candidates, called, here, elsewhere, failover);
+        return selectionOf(candidates, called, here, elsewhere, failover);
     }
 
     private InstanceState stateForCalls(CatalogEntry entry) {
@@ -299,9 +299,11 @@ public final class Router {
      * @param site the site to which calls fail over, or an empty string if this is no failover
      */
     public static Candidate<CatalogEntry> candidateOf(CatalogEntry entry, String site) {
-        // The load balancer starts its statistics again when this value changes. A held instance
-        // can move to another node without a restart, so its claim is used.
-        Object process = entry.hold().<Object>map(CatalogEntry.Hold::claim).orElse(entry.node());
+        // The load balancer starts its statistics again when this value changes. An external
+        // instance
+        // can move to another node without a restart, so its version is used.
+        Object process =
+                entry.external().<Object>map(CatalogEntry.External::version).orElse(entry.node());
         Candidate<CatalogEntry> candidate =
                 Candidate.of(entry, Priority.HEALTHY).withProcess(process);
         if (!site.isEmpty()) {
@@ -316,7 +318,7 @@ public final class Router {
 
     /**
      * An instance that answers its checks probably runs, so it shares the calls with the suspects.
-     * That does not apply to imports: all of a site come into doubt at once, and the first to be
+     * That does not apply to imports: all of a site become unconfirmed at once, and the first to be
      * checked would get all calls. A suspect that was already draining has probably stopped.
      */
     private static InstanceState rankedAs(CatalogEntry entry, InstanceState state) {
@@ -327,16 +329,17 @@ public final class Router {
     }
 
     /**
-     * Returns a copy of a route that shows where a load balancer actually sends calls. It leaves
-     * out the instances that are ejected, and reflects a failover because of failing calls.
+     * Returns a copy of a selection that shows where a load balancer actually sends calls. It
+     * leaves out the instances that are ejected, and reflects a failover because of failing calls.
      *
-     * @param balancer the state of the load balancer, which must have the candidates of this route
+     * @param balancer the state of the load balancer, which must have the candidates of this
+     *     selection
      */
-    public static Route explain(Route route, Snapshot balancer) {
-        Map<CatalogEntry, InstanceState> here = new LinkedHashMap<>(route.leftOut());
-        Map<CatalogEntry, InstanceState> elsewhere = new LinkedHashMap<>(route.remoteLeftOut());
+    public static Selection explain(Selection selection, Snapshot balancer) {
+        Map<CatalogEntry, InstanceState> here = new LinkedHashMap<>(selection.leftOut());
+        Map<CatalogEntry, InstanceState> elsewhere = new LinkedHashMap<>(selection.remoteLeftOut());
         List<Candidate<CatalogEntry>> called = new ArrayList<>();
-        for (Candidate<CatalogEntry> it : route.candidates()) {
+        for (Candidate<CatalogEntry> it : selection.candidates()) {
             Target target = Target.of(it.instance().instance());
             Map<CatalogEntry, InstanceState> states = it.site().isEmpty() ? here : elsewhere;
             if (balancer.ejections().containsKey(target)) {
@@ -350,11 +353,11 @@ public final class Router {
                 called.add(it);
             }
         }
-        return routeOf(route.candidates(), called, here, elsewhere, balancer.failover());
+        return selectionOf(selection.candidates(), called, here, elsewhere, balancer.failover());
     }
 
-    /** Creates a route. The maps have the states of all instances, and lose the called ones. */
-    private static Route routeOf(
+    /** Creates a selection. The maps have the states of all instances, and lose the called ones. */
+    private static Selection selectionOf(
             List<Candidate<CatalogEntry>> candidates,
             List<Candidate<CatalogEntry>> called,
             Map<CatalogEntry, InstanceState> here,
@@ -366,6 +369,6 @@ public final class Router {
             isLastResort &= it.priority() == Priority.LAST_RESORT || state == EJECTED;
         }
         List<CatalogEntry> entries = called.stream().map(Candidate::instance).toList();
-        return new Route(candidates, entries, here, elsewhere, failover, isLastResort);
+        return new Selection(candidates, entries, here, elsewhere, failover, isLastResort);
     }
 }

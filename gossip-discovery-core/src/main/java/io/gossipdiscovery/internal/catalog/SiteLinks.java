@@ -80,7 +80,7 @@ final class SiteLinks {
     }
 
     /**
-     * Returns whether a live link node would announce the imports that a departed one had from a
+     * Returns whether a live link node would register the imports that a departed one had from a
      * site, if they were still wanted. Either its link to that site works, or it serves another
      * site of the departed node and has been configured without this one.
      */

@@ -3,7 +3,7 @@ package io.gossipdiscovery.internal.catalog;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.common.ListChange;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
@@ -29,14 +29,15 @@ import java.util.stream.Stream;
 /**
  * Decides when an instance has gone.
  *
- * <p>An instance that has left or was withdrawn is gone at once. One that merely loses the member
- * that announced it may still run, because the fault could concern only discovery. It enters this
- * table, whether its member has died, its holder has left or its link node has stopped. It leaves
- * the table when it is announced again, or when one of these shows that it has ended:
+ * <p>An instance that has left or was deregistered is gone at once. One that merely loses the
+ * member that registered it may still run, because the fault could concern only discovery. It
+ * enters this table, whether its member has died, its registrar has left or its link node has
+ * stopped. It leaves the table when it is registered again, or when one of these shows that it has
+ * ended:
  *
  * <ul>
- *   <li>Its port is closed, see {@link CheckedPorts}.
- *   <li>A live member announces another instance at its address.
+ *   <li>Its port is closed, see {@link PortCheckResults}.
+ *   <li>A live member has registered another instance at its address.
  *   <li>It has shown no sign of life for {@link #EXPIRY}: its checks have failed or could not be
  *       made, and no call to it has succeeded.
  *   <li>It is an import that a working link still lacks after {@link #TAKEOVER}.
@@ -55,12 +56,12 @@ public final class UnconfirmedInstances {
     public static final Duration TAKEOVER = Duration.ofMinutes(3);
 
     /**
-     * The maximum size of the table. While it is full, further instances are gone at once. Held
+     * The maximum size of the table. While it is full, further instances are gone at once. External
      * instances may fill only half of it, because one member can leave many behind.
      */
     static final int MAX_ROWS = 32_768;
 
-    private final Announcements announcements;
+    private final RegistrationIndex registrations;
     private final SiteLinks links;
 
     // Each row is in all three indexes. Their lists are sorted by age, and none is empty.
@@ -76,28 +77,26 @@ public final class UnconfirmedInstances {
     /** A clock that stands still while this node has no peers. */
     private long connectedNanos;
 
-    /**
-     * An instance that nobody announces any more. Its times are those of {@link #connectedNanos}.
-     */
+    /** An instance without a live registration. Its times are those of {@link #connectedNanos}. */
     private static final class Row {
-        final Announcement last;
+        final Registration last;
         final long addedNanos;
         long aliveNanos;
 
-        Row(Announcement last, long nowNanos) {
+        Row(Registration last, long nowNanos) {
             this.last = last;
             this.addedNanos = nowNanos;
             this.aliveNanos = nowNanos;
         }
     }
 
-    UnconfirmedInstances(Announcements announcements, SiteLinks links) {
-        this.announcements = announcements;
+    UnconfirmedInstances(RegistrationIndex registrations, SiteLinks links) {
+        this.registrations = registrations;
         this.links = links;
     }
 
-    /** Returns the last announcements of the unconfirmed instances of a service, oldest first. */
-    List<Announcement> of(String service) {
+    /** Returns the last registrations of the unconfirmed instances of a service, oldest first. */
+    List<Registration> of(String service) {
         List<Row> rows = byService.get(service);
         return rows == null ? List.of() : rows.stream().map(it -> it.last).toList();
     }
@@ -110,7 +109,7 @@ public final class UnconfirmedInstances {
         return byTarget.containsKey(address);
     }
 
-    /** Returns the services of the instances that a member at this address announced. */
+    /** Returns the services of the instances that a member at this address registered. */
     List<String> servicesFrom(Address member) {
         return rowsOf(byMember, member).stream().map(it -> it.last.service()).toList();
     }
@@ -126,33 +125,33 @@ public final class UnconfirmedInstances {
     /**
      * Adds the instances of a service that have lost their member, and drops those that have one.
      */
-    void update(String service, List<Announcement> before, Announcements.Listing now) {
+    void update(String service, List<Registration> before, RegistrationIndex.Listing now) {
         if (!now.copies().isEmpty()) {
             noteArrivals(Stream.concat(before.stream(), of(service).stream()), now.listed());
         }
         removeIf(rowsOf(byService, service), it -> !isUnconfirmed(it.last, now));
-        for (Announcement it : ListChange.between(before, now.listed()).before()) {
-            if (isUnconfirmed(it, now) && size < (it.held == null ? MAX_ROWS : MAX_ROWS / 2)) {
+        for (Registration it : ListChange.between(before, now.listed()).before()) {
+            if (isUnconfirmed(it, now) && size < (it.external == null ? MAX_ROWS : MAX_ROWS / 2)) {
                 add(it);
             }
         }
     }
 
     /**
-     * A held instance takes over an address only if it is new, because many of them may share the
-     * address of a proxy. That is always so for imports through an ingress.
+     * An external instance takes over an address only if it is new, because many of them may share
+     * the address of a proxy. That is always so for imports through an ingress.
      */
-    private void noteArrivals(Stream<Announcement> known, List<Announcement> listed) {
+    private void noteArrivals(Stream<Registration> known, List<Registration> listed) {
         Set<Instance.Key> keys = known.map(it -> it.instance.key()).collect(Collectors.toSet());
         listed.stream()
                 .filter(it -> it.instance.site().isEmpty() && !keys.contains(it.instance.key()))
                 .forEach(it -> taken.add(it.target));
     }
 
-    /** Returns whether an announcement has ended without a word about the instance itself. */
-    private boolean isUnconfirmed(Announcement last, Announcements.Listing now) {
-        Member member = announcements.memberAt(last.node.address());
-        if (last.held == null) {
+    /** Returns whether a registration has ended without a word about the instance itself. */
+    private boolean isUnconfirmed(Registration last, RegistrationIndex.Listing now) {
+        Member member = registrations.memberAt(last.node.address());
+        if (last.external == null) {
             // The instance shares its process with the node. If that has left, or another one has
             // its address, the instance has ended.
             boolean isKnown =
@@ -163,18 +162,19 @@ public final class UnconfirmedInstances {
                     && (status == InstanceStatus.UP || status == InstanceStatus.OUT_OF_SERVICE)
                     && last.instance.port() != 0;
         }
-        boolean hasHolder = member != null && member.isVisible() && member.id().equals(last.node);
-        // A holder that gives up an instance which it cannot reach may have the faulty network
+        boolean hasRegistrar =
+                member != null && member.isVisible() && member.id().equals(last.node);
+        // A registrar that gives up an instance which it cannot reach may have the faulty network
         // itself.
-        boolean wasDoubted = last.is(Holding.UNREACHABLE) && last.instance.canBeProbed();
-        return (!hasHolder || wasDoubted) && !now.copies().containsKey(last.instance.key());
+        boolean wasUnreachable = last.is(ExternalState.UNREACHABLE) && last.instance.canBeProbed();
+        return (!hasRegistrar || wasUnreachable) && !now.copies().containsKey(last.instance.key());
     }
 
     /** Ends the instances whose address a replying member uses, and returns their services. */
     Set<String> endReplaced(Collection<@Nullable Member> changed) {
         Set<String> services = new HashSet<>();
         if (!isEmpty()) {
-            changed.forEach(it -> taken.addAll(Announcements.addressesOf(it)));
+            changed.forEach(it -> taken.addAll(RegistrationIndex.addressesOf(it)));
             for (Target it : taken) {
                 services.addAll(removeIf(rowsOf(byTarget, it), any -> it.port() != 0));
             }
@@ -184,7 +184,7 @@ public final class UnconfirmedInstances {
     }
 
     /** Ends the instances of a service whose port is closed. */
-    void endClosed(String service, Predicate<Announcement> isClosed) {
+    void endClosed(String service, Predicate<Registration> isClosed) {
         removeIf(rowsOf(byService, service), it -> isClosed.test(it.last));
     }
 
@@ -198,7 +198,7 @@ public final class UnconfirmedInstances {
      *
      * @param isAlive whether an instance has shown a sign of life since the last call
      */
-    Set<String> sweep(Predicate<Announcement> isClosed, Predicate<Announcement> isAlive) {
+    Set<String> sweep(Predicate<Registration> isClosed, Predicate<Registration> isAlive) {
         List<Row> ended = new ArrayList<>();
         for (List<Row> rows : byService.values()) {
             for (Row row : rows) {
@@ -221,14 +221,14 @@ public final class UnconfirmedInstances {
                         && links.isTakenOver(row.last.node, site.get());
     }
 
-    private void add(Announcement it) {
+    private void add(Registration it) {
         it.isUnconfirmed = true;
         Row row = new Row(it, connectedNanos);
         byService.computeIfAbsent(it.service(), any -> new ArrayList<>()).add(row);
         byTarget.computeIfAbsent(it.target, any -> new ArrayList<>(1)).add(row);
         byMember.computeIfAbsent(it.node.address(), any -> new ArrayList<>(1)).add(row);
         size++;
-        if (announcements.isInUse(it.target)) {
+        if (registrations.isInUse(it.target)) {
             taken.add(it.target);
         }
     }

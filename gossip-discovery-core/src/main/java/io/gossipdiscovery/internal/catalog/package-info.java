@@ -1,5 +1,5 @@
 /**
- * Turns what the members announce into the catalog. Start reading at {@code CatalogKeeper}. {@code
+ * Turns what the members register into the catalog. Start reading at {@code CatalogKeeper}. {@code
  * UnconfirmedInstances} decides when an instance has gone, and {@code Router} whether it gets
  * calls.
  */

@@ -5,7 +5,7 @@ import io.gossipdiscovery.internal.catalog.records.InstanceHostValidator;
 import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.report.Query;
+import io.gossipdiscovery.internal.report.ReadOnlyRequest;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.MemberMetadata;
@@ -158,9 +158,9 @@ public final class NodeClient {
     }
 
     private Catalog usableCatalog(Address seed) throws IOException {
-        Query.Routes query = new Query.Routes(Optional.empty());
-        Answer answer = ask(seed, new Message.Query(query.encode()));
-        return decode(query, answer)
+        ReadOnlyRequest.Selections request = new ReadOnlyRequest.Selections(Optional.empty());
+        Answer answer = ask(seed, new Message.ReadRequest(request.encode()));
+        return decode(request, answer)
                 .catalog()
                 .without(
                         it ->
@@ -220,27 +220,27 @@ public final class NodeClient {
     }
 
     /**
-     * Asks a node a question.
+     * Sends a node a request.
      *
      * @param node the address that the node advertises
      */
-    public <A> A query(Address node, Query<A> query) throws IOException {
-        return decode(query, askMember(node, new Message.Query(query.encode())));
+    public <A> A request(Address node, ReadOnlyRequest<A> request) throws IOException {
+        return decode(request, askMember(node, new Message.ReadRequest(request.encode())));
     }
 
-    /** Like {@link #query}, but accepts the answer of any node of the cluster. */
-    public <A> A querySeed(Address seed, Query<A> query) throws IOException {
-        return decode(query, ask(seed, new Message.Query(query.encode())));
+    /** Like {@link #request}, but accepts the answer of any node of the cluster. */
+    public <A> A querySeed(Address seed, ReadOnlyRequest<A> request) throws IOException {
+        return decode(request, ask(seed, new Message.ReadRequest(request.encode())));
     }
 
-    private static <A> A decode(Query<A> query, Answer answer) throws IOException {
+    private static <A> A decode(ReadOnlyRequest<A> request, Answer answer) throws IOException {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
-        for (Packet part : answer.parts(Message.QueryReply.class)) {
-            if (part.message() instanceof Message.QueryReply reply) {
+        for (Packet part : answer.parts(Message.ReadResponse.class)) {
+            if (part.message() instanceof Message.ReadResponse reply) {
                 content.writeBytes(reply.content());
             }
         }
-        return query.decodeAnswer(content.toByteArray())
+        return request.decodeResponse(content.toByteArray())
                 .orElseThrow(() -> new IOException("invalid answer: " + DropReason.MALFORMED));
     }
 
@@ -294,7 +294,7 @@ public final class NodeClient {
                     || part.message() instanceof Message.Part it && !it.isLast());
             return new Answer(here, parts);
         } catch (EOFException e) {
-            String limit = key.isReadOnly() ? ", or it gets too many read-only queries" : "";
+            String limit = key.isReadOnly() ? ", or it gets too many read-only requests" : "";
             throw new IOException("it is no node of cluster '" + cluster + "'" + limit, e);
         }
     }
@@ -308,7 +308,7 @@ public final class NodeClient {
             cipher.setKeys(keys.startingWith(key));
             request = cipher.encrypt(TransportKind.TCP, writer.finish());
         }
-        socket.getOutputStream().write(Frame.QUERY.wrap(request).array());
+        socket.getOutputStream().write(Frame.READ_ONLY.wrap(request).array());
     }
 
     private Packet readPacket(Socket socket, Address from) throws IOException {

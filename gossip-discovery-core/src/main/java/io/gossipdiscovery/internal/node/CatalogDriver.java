@@ -2,7 +2,7 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
-import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Address;
@@ -36,7 +36,7 @@ public final class CatalogDriver implements MemberListener {
         List<Member> protocolMembers();
 
         /** Starts a check, and later passes its result to one of the {@code checked} methods. */
-        void start(PortChecks.Check check);
+        void start(PortCheckScheduler.Check check);
 
         /** Asks for a {@link #requestRun} after this time, instead of an earlier such request. */
         void wakeUpIn(long nanos);
@@ -61,7 +61,7 @@ public final class CatalogDriver implements MemberListener {
     /** This node as its published members have it, or null before the first {@link #run}. */
     private @Nullable Member self;
 
-    /** The instances that replace the announced ones of this node, or null if none do. */
+    /** The instances that replace the registered ones of this node, or null if none do. */
     private @Nullable List<Instance> registered;
 
     /** Whether the catalog has news besides {@link #pending}. */
@@ -88,7 +88,7 @@ public final class CatalogDriver implements MemberListener {
     }
 
     /** Returns the load balancers of this node. Any thread may change the list. */
-    public List<PortChecks.NamedBalancer> balancers() {
+    public List<PortCheckScheduler.NamedBalancer> balancers() {
         return keeper.checks().balancers();
     }
 
@@ -165,13 +165,14 @@ public final class CatalogDriver implements MemberListener {
                 : own.withMetadata(own.metadata().orElseThrow().next(registered));
     }
 
-    public void checked(PortChecks.InstanceCheck check, TcpProbe.Result result, long nowNanos) {
+    public void checked(
+            PortCheckScheduler.InstanceCheck check, TcpProbe.Result result, long nowNanos) {
         if (keeper.checked(check, result, nowNanos)) {
             hasNews = true;
         }
     }
 
-    public void checked(PortChecks.BalancerCheck check, boolean hasPassed) {
+    public void checked(PortCheckScheduler.BalancerCheck check, boolean hasPassed) {
         keeper.checks().end(check, hasPassed);
         hasNews = true;
     }

@@ -1,15 +1,15 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.catalog.HeldInstances;
-import io.gossipdiscovery.internal.catalog.HeldInstanceClaims;
+import io.gossipdiscovery.catalog.ExternalInstances;
+import io.gossipdiscovery.internal.catalog.LocalExternalInstances;
 import io.gossipdiscovery.internal.catalog.records.InstanceHostValidator;
 import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
-import io.gossipdiscovery.internal.node.engine.Engine;
-import io.gossipdiscovery.internal.node.engine.Supervisor;
+import io.gossipdiscovery.internal.node.supervisor.ProtocolRuntime;
+import io.gossipdiscovery.internal.node.supervisor.Supervisor;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.HeldInstance;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalInstance;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.NodeProblem;
@@ -34,7 +34,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * The service instances that this node announces, both its own and those of other processes.
+ * The service instances that this node registers, both its own and those of other processes.
  * Thread-safe.
  */
 public final class LocalServices {
@@ -44,7 +44,7 @@ public final class LocalServices {
     private final AtomicBoolean isPublishing = new AtomicBoolean();
 
     private final NodeState view;
-    private final Held held;
+    private final External externalInstances;
 
     /** The node's own instances, in the order of their registration. */
     private volatile Map<Instance.Key, Instance> byKey = Map.of();
@@ -83,7 +83,7 @@ public final class LocalServices {
             ScheduledExecutorService background) {
         this.view = view;
         this.host = view.self().address().host();
-        this.held = new Held(background);
+        this.externalInstances = new External(background);
         this.labels = labels;
         this.encoder = new RecordEncoder(labels);
         this.checker = new RecordEncoder(labels);
@@ -91,8 +91,8 @@ public final class LocalServices {
         this.isActive = isActive;
     }
 
-    HeldInstances held() {
-        return held;
+    ExternalInstances externalInstances() {
+        return externalInstances;
     }
 
     public List<Instance> instances() {
@@ -112,7 +112,8 @@ public final class LocalServices {
         for (Instance instance : added) {
             if (instance.remote().isPresent()) {
                 throw new IllegalArgumentException(
-                        instance.name() + " runs in another site, so this node can only hold it");
+                        instance.name()
+                                + " runs in another site, so this node can only register it");
             }
             checkHosts(instance);
         }
@@ -158,7 +159,7 @@ public final class LocalServices {
                         .toList());
     }
 
-    /** Applies and announces the removals and additions. Returns whether anything changed. */
+    /** Applies and publishes the removals and additions. Returns whether anything changed. */
     private synchronized boolean update(
             Collection<Instance.Key> removed, Collection<Instance> added) {
         Map<Instance.Key, Instance> next = new LinkedHashMap<>(byKey);
@@ -182,9 +183,9 @@ public final class LocalServices {
     private void showInCatalog() {
         boolean isStuck = !lastShown.isDone();
         CompletableFuture<Void> shown = new CompletableFuture<>();
-        Engine engine = supervisor.engine();
+        ProtocolRuntime runtime = supervisor.runtime();
         boolean isQueued =
-                engine.command(
+                runtime.command(
                         (swim, now) -> {
                             try {
                                 view.driver().setRegistered(instances(), now);
@@ -192,7 +193,7 @@ public final class LocalServices {
                                 shown.complete(null);
                             }
                         });
-        if (isQueued && !engine.eventLoop().isCurrentThread()) {
+        if (isQueued && !runtime.eventLoop().isCurrentThread()) {
             lastShown = shown;
             if (!isStuck) {
                 Node.await(shown);
@@ -235,7 +236,7 @@ public final class LocalServices {
                                         now,
                                         encoder.encode(
                                                 instances(),
-                                                held.announced(),
+                                                externalInstances.announced(),
                                                 linksNow,
                                                 List.copyOf(problems.values())));
                             });
@@ -262,37 +263,38 @@ public final class LocalServices {
     }
 
     /**
-     * Implements the public API on top of {@link HeldInstanceClaims}, supplying it with locking,
-     * the catalog and the current time.
+     * Implements the public API on top of {@link LocalExternalInstances}, supplying it with
+     * locking, the catalog and the current time.
      */
-    private final class Held implements HeldInstances {
+    private final class External implements ExternalInstances {
         /**
-         * A withdrawn instance leaves a deletion marker (tombstone) in this node's metadata.
+         * A deregistered instance leaves a deletion marker (tombstone) in this node's metadata.
          * Expired markers are removed at this interval, so that many removals share one metadata
          * update.
          */
         private static final long EXPIRY_SECONDS = 10;
 
         private final ScheduledExecutorService background;
-        private final HeldInstanceClaims claims = new HeldInstanceClaims(RecordCodec::size);
+        private final LocalExternalInstances registered =
+                new LocalExternalInstances(RecordCodec::size);
 
         /**
          * The result of the latest complete change, which the event loop reads without the lock.
          */
-        private volatile Collection<HeldInstance> latest = List.of();
+        private volatile Collection<ExternalInstance> latest = List.of();
 
         private boolean isWatching;
         private boolean isExpiring;
 
-        Held(ScheduledExecutorService background) {
+        External(ScheduledExecutorService background) {
             this.background = background;
         }
 
         @Override
-        public synchronized void hold(Instance instance, Holding holding) {
+        public synchronized void register(Instance instance, ExternalState state) {
             checkActive();
             checkHosts(instance);
-            publishIf(claims.hold(instance, holding, view.catalog(), view.self()));
+            publishIf(registered.register(instance, state, view.catalog(), view.self()));
         }
 
         @Override
@@ -312,34 +314,34 @@ public final class LocalServices {
 
         @Override
         public synchronized void release(Instance.Key key) {
-            publishIf(claims.release(key));
+            publishIf(registered.release(key));
         }
 
         @Override
-        public synchronized void withdraw(Instance.Key key) {
-            publishIf(claims.withdraw(key, view.catalog(), view.self(), System.nanoTime()));
+        public synchronized void deregister(Instance.Key key) {
+            publishIf(registered.deregister(key, view.catalog(), view.self(), System.nanoTime()));
             expireLater();
         }
 
         @Override
         public synchronized Optional<Instance> get(Instance.Key key) {
-            return claims.get(key, view.catalog(), view.self());
+            return registered.get(key, view.catalog(), view.self());
         }
 
         @Override
         public List<Instance> all() {
             return announced().stream()
-                    .filter(it -> !it.isWithdrawn())
-                    .map(HeldInstance::instance)
+                    .filter(it -> !it.isDeregistered())
+                    .map(ExternalInstance::instance)
                     .toList();
         }
 
-        List<HeldInstance> announced() {
+        List<ExternalInstance> announced() {
             return List.copyOf(latest);
         }
 
         private void publishIf(boolean isChanged) {
-            latest = claims.announced();
+            latest = registered.records();
             if (isChanged && !isWatching) {
                 isWatching = true;
                 view.watch(view::catalog, any -> dropOutdated(), background);
@@ -350,11 +352,11 @@ public final class LocalServices {
         }
 
         private synchronized void dropOutdated() {
-            publishIf(claims.dropOutdated(view.catalog(), view.self()));
+            publishIf(registered.dropOutdated(view.catalog(), view.self()));
         }
 
         private void expireLater() {
-            if (!isExpiring && claims.hasWithdrawals()) {
+            if (!isExpiring && registered.hasTombstones()) {
                 isExpiring = true;
                 background.schedule(this::expire, EXPIRY_SECONDS, TimeUnit.SECONDS);
             }
@@ -362,7 +364,7 @@ public final class LocalServices {
 
         private synchronized void expire() {
             isExpiring = false;
-            publishIf(claims.expire(System.nanoTime()));
+            publishIf(registered.expire(System.nanoTime()));
             expireLater();
         }
     }

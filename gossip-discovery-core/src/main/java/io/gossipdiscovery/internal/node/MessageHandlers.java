@@ -7,8 +7,8 @@ import io.gossipdiscovery.internal.node.callbacks.SerialExecutor;
 import io.gossipdiscovery.internal.node.callbacks.SubscriberQueue;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
-import io.gossipdiscovery.messaging.Answers;
 import io.gossipdiscovery.messaging.EventsLost;
+import io.gossipdiscovery.messaging.QueryResponses;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
@@ -27,37 +27,37 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Passes events, questions and answers from the event loop to the threads of the application. */
+/** Passes events, queries and responses from the event loop to the threads of the application. */
 final class MessageHandlers implements SwimListener {
     /**
-     * Maximum number of {@code Messaging.ask} requests that may be waiting for answers. Further
-     * requests fail with an exception.
+     * Maximum number of queries that may be waiting for responses. Further requests fail with an
+     * exception.
      */
-    static final int MAX_OPEN_QUESTIONS = 64;
+    static final int MAX_OPEN_QUERIES = 64;
 
     /**
-     * Maximum number of {@code Messaging.ask} requests that are either waiting for answers or still
-     * running the application's callbacks. Further requests fail with an exception.
+     * Maximum number of queries that are either waiting for responses or still running the
+     * application's callbacks. Further requests fail with an exception.
      */
-    private static final int MAX_UNFINISHED_QUESTIONS = 2 * MAX_OPEN_QUESTIONS;
+    private static final int MAX_UNFINISHED_QUERIES = 2 * MAX_OPEN_QUERIES;
 
     private static final Logger log = BackgroundLog.getLogger(Node.class);
 
     private record Handler(Function<byte[], byte @Nullable []> function, CallbackQueue queue) {}
 
     private final NodeExecutors threads;
-    private final BiConsumer<NodeId, Message.Answer> sender;
+    private final BiConsumer<NodeId, Message.QueryResponse> sender;
     private final List<SubscriberQueue> eventQueues = new CopyOnWriteArrayList<>();
     private final Map<String, Handler> handlers = new ConcurrentHashMap<>();
-    private final Map<Long, OpenQuestion> openQuestions = new ConcurrentHashMap<>();
-    private final AtomicInteger unfinishedQuestions = new AtomicInteger();
+    private final Map<Long, OpenQuery> openQueries = new ConcurrentHashMap<>();
+    private final AtomicInteger unfinishedQueries = new AtomicInteger();
 
     /**
      * Creates a dispatcher with no subscribers or handlers.
      *
-     * @param sender sends an answer to the node that asked
+     * @param sender sends a response to the node that asked
      */
-    MessageHandlers(NodeExecutors threads, BiConsumer<NodeId, Message.Answer> sender) {
+    MessageHandlers(NodeExecutors threads, BiConsumer<NodeId, Message.QueryResponse> sender) {
         this.threads = threads;
         this.sender = sender;
     }
@@ -81,10 +81,10 @@ final class MessageHandlers implements SwimListener {
     }
 
     /**
-     * Registers the handler for questions with the given name. Each handler has its own queue, so a
+     * Registers the handler for queries with the given name. Each handler has its own queue, so a
      * slow handler does not delay the others.
      */
-    Subscription answer(String name, Function<byte[], byte @Nullable []> function) {
+    Subscription respond(String name, Function<byte[], byte @Nullable []> function) {
         Handler handler =
                 new Handler(function, new CallbackQueue(new SerialExecutor(threads.callbacks())));
         handlers.put(name, handler);
@@ -92,108 +92,108 @@ final class MessageHandlers implements SwimListener {
     }
 
     /**
-     * Queues a received question for its handler. If the queue is full, the question is dropped,
-     * and the asking node reports this node as not having answered.
+     * Queues a received query for its handler. If the queue is full, the query is dropped, and the
+     * sender reports this node as not having responded.
      */
     @Override
-    public void questionReceived(NodeId asker, Message.Question question) {
-        Handler handler = handlers.get(question.name());
+    public void queryReceived(NodeId origin, Message.Query query) {
+        Handler handler = handlers.get(query.name());
         if (handler == null) {
-            sender.accept(asker, new Message.Answer(question.sequence(), null));
+            sender.accept(origin, new Message.QueryResponse(query.sequence(), null));
         } else if (!handler.queue.isFull()) {
-            handler.queue.add(question.payload().length, () -> answer(asker, question, handler));
+            handler.queue.add(query.payload().length, () -> respond(origin, query, handler));
         }
     }
 
-    private void answer(NodeId asker, Message.Question question, Handler handler) {
-        byte[] payload = handler.function.apply(question.payload());
+    private void respond(NodeId origin, Message.Query query, Handler handler) {
+        byte[] payload = handler.function.apply(query.payload());
         if (payload != null) {
-            Limits.checkMessage(question.name(), payload);
+            Limits.checkMessage(query.name(), payload);
         }
-        sender.accept(asker, new Message.Answer(question.sequence(), payload));
+        sender.accept(origin, new Message.QueryResponse(query.sequence(), payload));
     }
 
     /**
-     * Prepares to receive the answers to a question of this node. The future completes when the
-     * protocol calls {@link #questionEnded}.
+     * Prepares to receive the responses to a query of this node. The future completes when the
+     * protocol calls {@link #queryEnded}.
      *
-     * @param onAnswer called for each answer when it arrives
-     * @throws IllegalStateException if there are too many questions
+     * @param onResponse called for each response when it arrives
+     * @throws IllegalStateException if there are too many queries
      */
-    synchronized CompletableFuture<Answers> expectAnswers(
-            long sequence, BiConsumer<NodeId, byte[]> onAnswer) {
-        if (openQuestions.size() >= MAX_OPEN_QUESTIONS) {
+    synchronized CompletableFuture<QueryResponses> expectAnswers(
+            long sequence, BiConsumer<NodeId, byte[]> onResponse) {
+        if (openQueries.size() >= MAX_OPEN_QUERIES) {
             throw new IllegalStateException(
-                    "More than " + MAX_OPEN_QUESTIONS + " questions wait for answers");
+                    "More than " + MAX_OPEN_QUERIES + " queries wait for responses");
         }
-        if (unfinishedQuestions.get() >= MAX_UNFINISHED_QUESTIONS) {
+        if (unfinishedQueries.get() >= MAX_UNFINISHED_QUERIES) {
             throw new IllegalStateException(
-                    "The application is still handling the answers to earlier questions");
+                    "The application is still handling the responses to earlier queries");
         }
-        OpenQuestion question = new OpenQuestion(onAnswer);
-        openQuestions.put(sequence, question);
-        unfinishedQuestions.incrementAndGet();
-        return question.result;
+        OpenQuery query = new OpenQuery(onResponse);
+        openQueries.put(sequence, query);
+        unfinishedQueries.incrementAndGet();
+        return query.result;
     }
 
     @Override
-    public void answerReceived(long sequence, NodeId member, byte @Nullable [] payload) {
-        OpenQuestion question = openQuestions.get(sequence);
-        if (question != null && payload != null) {
-            question.answers.put(member, payload);
-            question.callbacks =
-                    question.callbacks.thenRunAsync(
-                            () -> question.pass(member, payload), threads.futures());
+    public void responseReceived(long sequence, NodeId member, byte @Nullable [] payload) {
+        OpenQuery query = openQueries.get(sequence);
+        if (query != null && payload != null) {
+            query.responses.put(member, payload);
+            query.callbacks =
+                    query.callbacks.thenRunAsync(
+                            () -> query.pass(member, payload), threads.futures());
         }
     }
 
     @Override
-    public void questionEnded(long sequence, List<NodeId> missing) {
-        end(sequence, question -> question.result.complete(new Answers(question.answers, missing)));
+    public void queryEnded(long sequence, List<NodeId> missing) {
+        end(sequence, query -> query.result.complete(new QueryResponses(query.responses, missing)));
     }
 
     /**
-     * Cancels the future of a pending question. Used when the protocol has stopped and can no
-     * longer complete it.
+     * Cancels the future of a pending query. Used when the protocol has stopped and can no longer
+     * complete it.
      */
     void cancel(long sequence) {
-        end(sequence, question -> question.result.cancel(false));
+        end(sequence, query -> query.result.cancel(false));
     }
 
     void cancelAll() {
-        openQuestions.keySet().forEach(this::cancel);
+        openQueries.keySet().forEach(this::cancel);
     }
 
-    private void end(long sequence, Consumer<OpenQuestion> completion) {
-        OpenQuestion question = openQuestions.remove(sequence);
-        if (question != null) {
-            CompletableFuture.runAsync(() -> completion.accept(question), threads.futures())
-                    .runAfterBoth(question.callbacks, unfinishedQuestions::decrementAndGet);
+    private void end(long sequence, Consumer<OpenQuery> completion) {
+        OpenQuery query = openQueries.remove(sequence);
+        if (query != null) {
+            CompletableFuture.runAsync(() -> completion.accept(query), threads.futures())
+                    .runAfterBoth(query.callbacks, unfinishedQueries::decrementAndGet);
         }
     }
 
     /**
-     * A request that this node has sent with {@code Messaging.ask}, and that is still waiting for
-     * answers.
+     * A request that this node has sent with {@code Messaging.query}, and that is still waiting for
+     * responses.
      */
-    private static final class OpenQuestion {
-        private final BiConsumer<NodeId, byte[]> onAnswer;
-        private final Map<NodeId, byte[]> answers = new LinkedHashMap<>();
-        private final CompletableFuture<Answers> result = new CompletableFuture<>();
+    private static final class OpenQuery {
+        private final BiConsumer<NodeId, byte[]> onResponse;
+        private final Map<NodeId, byte[]> responses = new LinkedHashMap<>();
+        private final CompletableFuture<QueryResponses> result = new CompletableFuture<>();
 
-        /** Completes when {@link #onAnswer} has handled all answers so far. */
+        /** Completes when {@link #onResponse} has handled all responses so far. */
         private volatile CompletableFuture<Void> callbacks =
                 CompletableFuture.completedFuture(null);
 
-        private OpenQuestion(BiConsumer<NodeId, byte[]> onAnswer) {
-            this.onAnswer = onAnswer;
+        private OpenQuery(BiConsumer<NodeId, byte[]> onResponse) {
+            this.onResponse = onResponse;
         }
 
         private void pass(NodeId member, byte[] payload) {
             try {
-                onAnswer.accept(member, payload);
+                onResponse.accept(member, payload);
             } catch (Throwable e) { // code of the application may throw anything
-                log.error("The application failed to handle an answer", e);
+                log.error("The application failed to handle a response", e);
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.PortProbe;
 import io.gossipdiscovery.internal.transport.SocketTransport;
@@ -29,11 +29,13 @@ public interface Network {
 
     /** Starts a check by opening a TCP connection to the port of an instance. Event loop only. */
     default void probe(
-            PortChecks.Check check, PortProbe.Threads threads, PortProbe.Listener listener) {
+            PortCheckScheduler.Check check,
+            PortProbe.Threads threads,
+            PortProbe.Listener listener) {
         PortProbe probe =
                 new PortProbe(check.target().host(), check.target().port(), threads, listener);
-        if (check instanceof PortChecks.InstanceCheck it) {
-            probe.checkProgram(it.instance().secure(), PortChecks.TIMEOUT);
+        if (check instanceof PortCheckScheduler.InstanceCheck it) {
+            probe.checkProgram(it.instance().secure(), PortCheckScheduler.TIMEOUT);
         } else {
             probe.checkPort(TcpProbe.USUAL_TIMEOUT);
         }

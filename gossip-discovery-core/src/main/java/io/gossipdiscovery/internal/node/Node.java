@@ -3,8 +3,8 @@ package io.gossipdiscovery.internal.node;
 import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.engine.Engine;
-import io.gossipdiscovery.internal.node.engine.Supervisor;
+import io.gossipdiscovery.internal.node.supervisor.ProtocolRuntime;
+import io.gossipdiscovery.internal.node.supervisor.Supervisor;
 import io.gossipdiscovery.internal.report.EncryptionStatus;
 import io.gossipdiscovery.internal.report.history.ClusterEventLogger;
 import io.gossipdiscovery.internal.report.history.DroppedInstanceLogger;
@@ -117,8 +117,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
      */
     private volatile Future<?> addressCheck = CompletableFuture.completedFuture(null);
 
-    /** The newest engine, which starts before the supervisor knows it. */
-    private volatile Engine newest;
+    /** The newest runtime, which starts before the supervisor knows it. */
+    private volatile ProtocolRuntime newest;
 
     private Node(
             NodeConfig config,
@@ -144,9 +144,9 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         problems = new ProblemMonitor(view.driver());
         peerSearch = new PeerSearch(config, seeds, view, threads, keyWarnings);
         join = new JoinTracker(view::members, seeds::answers, !config.seeds().isEmpty());
-        newest = newEngine(self, eventLoop, transport);
+        newest = newRuntime(self, eventLoop, transport);
         supervisor = new Supervisor(newest, this);
-        messageHandlers = new MessageHandlers(threads, this::answer);
+        messageHandlers = new MessageHandlers(threads, this::respond);
         services =
                 new LocalServices(
                         config.labels(), supervisor, this::isActive, view, threads.background());
@@ -182,11 +182,11 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     }
 
     private void begin() {
-        messageHandlers.answer(
-                QueryResponder.QUESTION, question -> QueryResponder.settingsAnswer(this));
+        messageHandlers.respond(
+                ReadOnlyRequestHandler.QUERY, query -> ReadOnlyRequestHandler.settingsAnswer(this));
         supervisor.start();
         await(started);
-        peerSearch.start(supervisor.engine(), this::seedsFound);
+        peerSearch.start(supervisor.runtime(), this::seedsFound);
         keySource.watch(threads.keyFile(), cipher);
         log.info("Node {} started in cluster '{}'", view.self().address(), config.cluster());
         BackgroundLog.flush();
@@ -239,7 +239,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         }
     }
 
-    private Engine newest() {
+    private ProtocolRuntime newest() {
         return newest;
     }
 
@@ -247,15 +247,16 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         return NodeId.of(bind.advertised(transport.port()), CLOCK.instant(), random.nextInt());
     }
 
-    private Engine newEngine(NodeId self, EventLoopThread eventLoop, Transport transport) {
+    private ProtocolRuntime newRuntime(
+            NodeId self, EventLoopThread eventLoop, Transport transport) {
         eventLoop.rename("gossip-" + transport.port());
         eventLoop.firstFailure().thenAccept(WarningLogger::logFailure);
         Transport encrypted = new EncryptedTransport(transport, cipher, keyWarnings);
-        return new Engine(config, self, eventLoop, encrypted, listeners, this);
+        return new ProtocolRuntime(config, self, eventLoop, encrypted, listeners, this);
     }
 
     @Override
-    public Engine replace(Engine failed) {
+    public ProtocolRuntime replace(ProtocolRuntime failed) {
         hasLostEvents |= messaging.hasUnconfirmedEvents();
         messaging.reset();
         waits.cancelAll();
@@ -265,7 +266,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
             Transport transport = bind.bindAgain(network, eventLoop, failed.transport().port());
             NodeId self = newId(transport);
             services.moveTo(self.address());
-            Engine next = newEngine(self, eventLoop, transport);
+            ProtocolRuntime next = newRuntime(self, eventLoop, transport);
             newest = next;
             next.startAfter(view.members(), hasLostEvents);
             return next;
@@ -278,7 +279,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     @Override
     public void replaced() {
         services.publishAgain();
-        peerSearch.start(supervisor.engine(), this::seedsFound);
+        peerSearch.start(supervisor.runtime(), this::seedsFound);
     }
 
     public NodeConfig config() {
@@ -302,12 +303,12 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         return addedSettings;
     }
 
-    private void answer(NodeId asker, Message.Answer answer) {
-        supervisor.command((swim, now) -> swim.answer(now, asker, answer));
+    private void respond(NodeId asker, Message.QueryResponse response) {
+        supervisor.command((swim, now) -> swim.respond(now, asker, response));
     }
 
     public Counters counters() {
-        return supervisor.engine().eventLoop().counters();
+        return supervisor.runtime().eventLoop().counters();
     }
 
     public History history() {
@@ -393,7 +394,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
 
     public void close() {
         if (!isClosing.compareAndSet(false, true)) {
-            if (!threads.isCurrent() && !supervisor.engine().eventLoop().isCurrentThread()) {
+            if (!threads.isCurrent() && !supervisor.runtime().eventLoop().isCurrentThread()) {
                 await(closed);
             }
             return;
@@ -422,7 +423,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         // flush() may call back into the protocol, which is not reentrant.
         supervisor.command(
                 (swim, now) -> {
-                    supervisor.engine().transport().flush();
+                    supervisor.runtime().transport().flush();
                     leaveSent.complete(null);
                 });
     }
@@ -447,13 +448,13 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     }
 
     @Override
-    public Optional<byte[]> queryReceived(Swim swim, byte[] query) {
-        return QueryResponder.answer(this, query, swim::traffic);
+    public Optional<byte[]> readOnlyRequestReceived(Swim swim, byte[] request) {
+        return ReadOnlyRequestHandler.answer(this, request, swim::traffic);
     }
 
     @Override
     public void transportFaultChanged(@Nullable TransportFault fault) {
-        newest.decoder().describe(fault, services.held()::announce);
+        newest.decoder().describe(fault, services.externalInstances()::announce);
     }
 
     /**

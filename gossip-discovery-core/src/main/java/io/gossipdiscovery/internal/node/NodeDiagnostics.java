@@ -4,15 +4,15 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.EncryptionStatus;
-import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.internal.report.Explanation;
 import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.internal.report.MonitoredInstance;
 import io.gossipdiscovery.internal.report.NodeActivity;
 import io.gossipdiscovery.internal.report.SettingsComparison;
+import io.gossipdiscovery.internal.report.TerminatedInstance;
 import io.gossipdiscovery.internal.transport.Counters;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
@@ -52,7 +52,7 @@ public final class NodeDiagnostics implements Diagnostics {
      * Adds a load balancer until the subscription is closed. The node then runs its port checks,
      * and {@link #problems} reports when most of its calls fail.
      */
-    public Subscription add(PortChecks.NamedBalancer balancer) {
+    public Subscription add(PortCheckScheduler.NamedBalancer balancer) {
         node.view().driver().balancers().add(balancer);
         startChecksSoon();
         return () -> node.view().driver().balancers().remove(balancer);
@@ -72,8 +72,8 @@ public final class NodeDiagnostics implements Diagnostics {
      */
     public CompletableFuture<SettingsComparison> compareSettings(Duration timeout) {
         return node.messaging()
-                .ask(QueryResponder.QUESTION, new byte[0], timeout)
-                .thenApply(QueryResponder::compare);
+                .query(ReadOnlyRequestHandler.QUERY, new byte[0], timeout)
+                .thenApply(ReadOnlyRequestHandler::compare);
     }
 
     @Override
@@ -91,7 +91,7 @@ public final class NodeDiagnostics implements Diagnostics {
      * node logs a warning and adds the instance to its {@link #unreachableInstances}. This method
      * does not block.
      *
-     * @param owner the node that announces the instance
+     * @param owner the node that registers the instance
      */
     public void reportUnreachable(NodeId owner, Instance instance) {
         node.supervisor()
@@ -130,8 +130,8 @@ public final class NodeDiagnostics implements Diagnostics {
      * <p>Failed restarts of a crashed service are not listed, so that they do not hide the original
      * crash. A restart has failed if the new instance shuts down without ever becoming UP.
      */
-    public List<EndedInstance> endedInstances() {
-        return node.history().endedInstances();
+    public List<TerminatedInstance> terminatedInstances() {
+        return node.history().terminatedInstances();
     }
 
     /** Returns the running instances of this site that have a port, and then the crashed ones. */
@@ -139,9 +139,9 @@ public final class NodeDiagnostics implements Diagnostics {
         // A member that crashes or returns moves between the catalog and the list of stopped
         // instances. Read the latter both before and after the catalog, so that a concurrent move
         // cannot hide an instance from both lists.
-        List<EndedInstance> ended = new ArrayList<>(endedInstances());
+        List<TerminatedInstance> ended = new ArrayList<>(terminatedInstances());
         Catalog catalog = node.view().catalog();
-        ended.addAll(endedInstances());
+        ended.addAll(terminatedInstances());
         return MonitoredInstance.list(catalog, ended, now);
     }
 
@@ -208,7 +208,7 @@ public final class NodeDiagnostics implements Diagnostics {
      * closed, or if the JVM does not measure it.
      */
     public Duration cpuTime() {
-        return node.supervisor().engine().eventLoop().cpuTime();
+        return node.supervisor().runtime().eventLoop().cpuTime();
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -97,8 +97,8 @@ final class NodeExecutors {
 
     /**
      * Returns the pool for the steps of a port check that may block: name lookups, the
-     * application's proxy selector and TLS handshakes. {@link PortChecks} limits the length of its
-     * queue.
+     * application's proxy selector and TLS handshakes. {@link PortCheckScheduler} limits the length
+     * of its queue.
      */
     Executor blockingChecks() {
         return blockingChecks;

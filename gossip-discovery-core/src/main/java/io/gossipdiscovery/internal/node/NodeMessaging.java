@@ -2,16 +2,16 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.node.callbacks.SubscriberQueue;
-import io.gossipdiscovery.internal.node.engine.Supervisor;
+import io.gossipdiscovery.internal.node.supervisor.Supervisor;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.events.Publisher;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.internal.swim.runtime.TokenBucket;
-import io.gossipdiscovery.messaging.Answers;
 import io.gossipdiscovery.messaging.EventQueue;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.messaging.Messaging;
+import io.gossipdiscovery.messaging.QueryResponses;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
@@ -139,19 +139,19 @@ final class NodeMessaging implements Messaging {
     }
 
     @Override
-    public CompletableFuture<Answers> ask(String name, byte[] payload, Duration timeout) {
-        return ask(name, payload, member -> true, (member, answer) -> {}, timeout);
+    public CompletableFuture<QueryResponses> query(String name, byte[] payload, Duration timeout) {
+        return query(name, payload, member -> true, (member, response) -> {}, timeout);
     }
 
     @Override
-    public CompletableFuture<Answers> ask(
+    public CompletableFuture<QueryResponses> query(
             String name,
             byte[] payload,
             Predicate<Member> members,
-            BiConsumer<NodeId, byte[]> onAnswer,
+            BiConsumer<NodeId, byte[]> onResponse,
             Duration timeout) {
         Limits.checkMessage(name, payload);
-        Objects.requireNonNull(onAnswer, "onAnswer");
+        Objects.requireNonNull(onResponse, "onAnswer");
         Objects.requireNonNull(timeout, "timeout");
         checkActive();
         List<NodeId> receivers =
@@ -160,11 +160,11 @@ final class NodeMessaging implements Messaging {
                         .map(Member::id)
                         .toList();
         long number = sequence.incrementAndGet();
-        CompletableFuture<Answers> result = handlers.expectAnswers(number, onAnswer);
+        CompletableFuture<QueryResponses> result = handlers.expectAnswers(number, onResponse);
         long timeoutNanos =
                 timeout.compareTo(MAX_TIMEOUT) < 0 ? timeout.toNanos() : MAX_TIMEOUT.toNanos();
-        Message.Question question = new Message.Question(number, name, payload);
-        if (!supervisor.command((swim, now) -> swim.ask(now, question, receivers, timeoutNanos))
+        Message.Query query = new Message.Query(number, name, payload);
+        if (!supervisor.command((swim, now) -> swim.query(now, query, receivers, timeoutNanos))
                 || !isActive.getAsBoolean()) {
             handlers.cancel(number); // the node has failed, left or closed during this call
         }
@@ -172,8 +172,8 @@ final class NodeMessaging implements Messaging {
     }
 
     @Override
-    public Subscription answer(String name, Function<byte[], byte @Nullable []> handler) {
-        return handlers.answer(
+    public Subscription respond(String name, Function<byte[], byte @Nullable []> handler) {
+        return handlers.respond(
                 Limits.checkName("name", name), Objects.requireNonNull(handler, "handler"));
     }
 
@@ -195,8 +195,8 @@ final class NodeMessaging implements Messaging {
     }
 
     /**
-     * Resets the byte count of unacknowledged events, and cancels all {@code ask} requests that are
-     * still waiting for answers. Called when the protocol restarts after a fatal error.
+     * Resets the byte count of unacknowledged events, and cancels all queries that are still
+     * waiting for responses. Called when the protocol restarts after a fatal error.
      */
     synchronized void reset() {
         queuedBytes.set(0);

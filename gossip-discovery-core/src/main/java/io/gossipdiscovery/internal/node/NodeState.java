@@ -2,8 +2,8 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
-import io.gossipdiscovery.internal.catalog.PortChecks;
-import io.gossipdiscovery.internal.node.engine.Engine;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
+import io.gossipdiscovery.internal.node.supervisor.ProtocolRuntime;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.PortProbe;
@@ -34,7 +34,7 @@ public final class NodeState implements SwimListener, CatalogDriver.Host {
 
     private final NodeExecutors threads;
     private final Network network;
-    private final Supplier<Engine> engine;
+    private final Supplier<ProtocolRuntime> runtime;
     private final Watchers watchers;
     private final CatalogDriver driver = new CatalogDriver(this);
     private final AtomicBoolean isNotifying = new AtomicBoolean();
@@ -51,13 +51,17 @@ public final class NodeState implements SwimListener, CatalogDriver.Host {
     /**
      * Creates a state that is empty until the first {@link #publish}.
      *
-     * @param engine returns the newest engine, whose event loop updates this state
+     * @param runtime returns the newest runtime, whose event loop updates this state
      */
-    NodeState(NodeId self, NodeExecutors threads, Network network, Supplier<Engine> engine) {
+    NodeState(
+            NodeId self,
+            NodeExecutors threads,
+            Network network,
+            Supplier<ProtocolRuntime> runtime) {
         this.self = self;
         this.threads = threads;
         this.network = network;
-        this.engine = engine;
+        this.runtime = runtime;
         watchers = new Watchers(threads.callbacks(), System::nanoTime);
     }
 
@@ -131,41 +135,43 @@ public final class NodeState implements SwimListener, CatalogDriver.Host {
      * #publish}.
      */
     void startChecksSoon() {
-        engine.get().command((swim, now) -> driver.requestRun());
+        runtime.get().command((swim, now) -> driver.requestRun());
     }
 
     @Override
     public void wakeUpIn(long nanos) {
         nextWakeUp.cancel(false);
         nextWakeUp =
-                engine.get()
+                runtime.get()
                         .eventLoop()
                         .schedule(this::startChecksSoon, nanos, TimeUnit.NANOSECONDS);
     }
 
     @Override
     public List<Member> protocolMembers() {
-        return engine.get().decoder().members();
+        return runtime.get().decoder().members();
     }
 
     @Override
-    public void start(PortChecks.Check check) {
-        Engine current = engine.get();
+    public void start(PortCheckScheduler.Check check) {
+        ProtocolRuntime current = runtime.get();
         network.probe(
                 check,
                 new PortProbe.Threads(current.eventLoop(), threads.blockingChecks()),
                 (result, failure) -> {
-                    if (check instanceof PortChecks.InstanceCheck it) {
+                    if (check instanceof PortCheckScheduler.InstanceCheck it) {
                         current.command((swim, now) -> driver.checked(it, result, now));
                     } else {
-                        complete((PortChecks.BalancerCheck) check, failure, current);
+                        complete((PortCheckScheduler.BalancerCheck) check, failure, current);
                     }
                 });
     }
 
     /** Leaves the event loop, because the load balancer has locks and runs application code. */
     private void complete(
-            PortChecks.BalancerCheck check, @Nullable Throwable failure, Engine current) {
+            PortCheckScheduler.BalancerCheck check,
+            @Nullable Throwable failure,
+            ProtocolRuntime current) {
         boolean needsHandshake = failure == null && check.request().seen() == ConnectionFailure.TLS;
         CompletableFuture.completedFuture(check)
                 .thenApplyAsync(

@@ -2,7 +2,7 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.engine.Engine;
+import io.gossipdiscovery.internal.node.supervisor.ProtocolRuntime;
 import io.gossipdiscovery.internal.report.history.IncompatiblePeerLogger;
 import io.gossipdiscovery.internal.transport.encryption.KeyWarnings;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
@@ -70,15 +70,15 @@ final class PeerSearch {
      * Starts resolving the seeds periodically, and passes the addresses to {@code found} each time.
      * This is called again after each internal restart of the protocol.
      */
-    void start(Engine engine, Consumer<List<Address>> found) {
+    void start(ProtocolRuntime runtime, Consumer<List<Address>> found) {
         if (seeds.isLiteral()) {
             seeds.resolve(threads.seeds(), found); // IP addresses need no lookup and no timer
         } else {
             threads.background().execute(() -> lookUp(found));
         }
-        engine.eventLoop()
+        runtime.eventLoop()
                 .schedule(
-                        () -> warnIfAlone(engine.transport().port()),
+                        () -> warnIfAlone(runtime.transport().port()),
                         WARN_SECONDS,
                         TimeUnit.SECONDS);
     }

@@ -2,8 +2,8 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.catalog.HeldInstances;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.ExternalInstances;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
@@ -83,8 +83,8 @@ public final class RunningNode implements GossipDiscovery {
     }
 
     @Override
-    public Route route(String service) {
-        return catalog().route(service);
+    public Selection select(String service) {
+        return catalog().select(service);
     }
 
     @Override
@@ -123,8 +123,8 @@ public final class RunningNode implements GossipDiscovery {
     }
 
     @Override
-    public HeldInstances held() {
-        return node.services().held();
+    public ExternalInstances externalInstances() {
+        return node.services().externalInstances();
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.internal.node.engine.Supervisor;
+import io.gossipdiscovery.internal.node.supervisor.Supervisor;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Visibility;
 

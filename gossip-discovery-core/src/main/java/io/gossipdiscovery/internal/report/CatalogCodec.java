@@ -2,7 +2,7 @@ package io.gossipdiscovery.internal.report;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.catalog.records.InstanceCodec;
@@ -11,7 +11,7 @@ import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.report.ReportedCatalog.Listing;
 import io.gossipdiscovery.internal.swim.message.Codec;
 import io.gossipdiscovery.internal.swim.message.DropReason;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Failover;
 import io.gossipdiscovery.routing.Priority;
@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Converts a {@link ReportedCatalog} to and from bytes. An entry can occur in several lists and
- * routes, so each is sent once, and then referred to by its position.
+ * selections, so each is sent once, and then referred to by its position.
  */
 final class CatalogCodec {
     private static final CatalogEntry ANY_ENTRY =
@@ -72,16 +72,16 @@ final class CatalogCodec {
                 codec.node(entry.node()),
                 InstanceCodec.readOrWrite(codec, entry.instance()),
                 state(codec, entry.state()),
-                codec.flag(entry.isAnnounced()),
+                codec.flag(entry.isRegistered()),
                 codec.flag(entry.isAnswering()),
                 Optional.ofNullable(
                         codec.optional(
-                                entry.hold().orElse(null),
-                                new CatalogEntry.Hold(Holding.BESIDE, 0),
+                                entry.external().orElse(null),
+                                new CatalogEntry.External(ExternalState.BESIDE, 0),
                                 it ->
-                                        new CatalogEntry.Hold(
-                                                codec.constant(it.holding(), Holding.BESIDE),
-                                                codec.counter(it.claim())))));
+                                        new CatalogEntry.External(
+                                                codec.constant(it.state(), ExternalState.BESIDE),
+                                                codec.counter(it.version())))));
     }
 
     /** A state is sent by name, so that a later release can add one in any position. */
@@ -108,24 +108,24 @@ final class CatalogCodec {
     }
 
     private Listing listing(Codec codec, Listing listing) {
-        Route route = listing.route();
+        Selection selection = listing.selection();
         return new Listing(
                 references(codec, listing.all()),
                 references(codec, listing.remote()),
-                new Route(
+                new Selection(
                         codec.groups(
-                                route.candidates(),
+                                selection.candidates(),
                                 Candidate.of(ANY_ENTRY, Priority.HEALTHY),
                                 this::candidate),
-                        references(codec, route.entries()),
-                        reasons(codec, route.leftOut()),
-                        reasons(codec, route.remoteLeftOut()),
+                        references(codec, selection.entries()),
+                        reasons(codec, selection.leftOut()),
+                        reasons(codec, selection.remoteLeftOut()),
                         Optional.ofNullable(
                                 codec.optional(
-                                        route.failover().orElse(null),
+                                        selection.failover().orElse(null),
                                         new Failover(0, Map.of()),
                                         it -> failover(codec, it))),
-                        codec.flag(route.isLastResort())));
+                        codec.flag(selection.isLastResort())));
     }
 
     private Candidate<CatalogEntry> candidate(Codec codec, Candidate<CatalogEntry> candidate) {

@@ -34,9 +34,9 @@ public record HistoryEntry(
     public enum Kind {
         /** This node started. */
         STARTED,
-        /** A new member joined the cluster and announced its services. */
+        /** A new member joined the cluster and registered its services. */
         JOINED,
-        /** A member restarted at the same address and announced its services. */
+        /** A member restarted at the same address and registered its services. */
         RESTARTED,
         /** The member left the cluster gracefully. */
         LEFT,

@@ -21,13 +21,13 @@ import java.util.Map;
  * A service instance that monitoring tools should check. This includes instances that have crashed,
  * because no check would fail and no alert would fire if they simply disappeared from the list.
  *
- * @param node the node that announces the instance
- * @param instance the instance as it was last announced
+ * @param node the node that registers the instance
+ * @param instance the instance as it was last registered
  * @param nodeStatus DEAD after a crash, SUSPECT if the node does not reply, otherwise ALIVE
- * @param isHeld whether the node announces the instance on behalf of another process
+ * @param isExternal whether the node registers the instance on behalf of another process
  */
 public record MonitoredInstance(
-        NodeId node, Instance instance, MemberStatus nodeStatus, boolean isHeld) {
+        NodeId node, Instance instance, MemberStatus nodeStatus, boolean isExternal) {
     /**
      * How long a crashed instance stays listed for monitoring. There is one exception: if a service
      * has no running instance left, the instance that crashed last stays listed for as long as this
@@ -40,11 +40,11 @@ public record MonitoredInstance(
      * crashed ones from {@code ended}, which must be sorted oldest first.
      */
     public static List<MonitoredInstance> list(
-            Catalog catalog, List<EndedInstance> ended, Instant now) {
+            Catalog catalog, List<TerminatedInstance> ended, Instant now) {
         List<MonitoredInstance> all = running(catalog);
-        Map<String, EndedInstance> lastAtAddress = new LinkedHashMap<>();
+        Map<String, TerminatedInstance> lastAtAddress = new LinkedHashMap<>();
         Map<String, Instant> lastOfService = new HashMap<>();
-        for (EndedInstance it : ended) {
+        for (TerminatedInstance it : ended) {
             lastAtAddress.put(address(it.instance()), it);
             lastOfService.put(it.instance().key().service(), it.at());
         }
@@ -54,7 +54,7 @@ public record MonitoredInstance(
                 lastOfService.remove(it.instance.key().service());
             }
         }
-        for (EndedInstance it : lastAtAddress.values()) {
+        for (TerminatedInstance it : lastAtAddress.values()) {
             boolean isLast = it.at().equals(lastOfService.get(it.instance().key().service()));
             if (it.isCrash() && (isLast || it.at().isAfter(now.minus(AFTER_CRASH)))) {
                 all.add(new MonitoredInstance(it.node(), it.instance(), MemberStatus.DEAD, false));
@@ -69,15 +69,17 @@ public record MonitoredInstance(
         for (String service : catalog.services()) {
             for (CatalogEntry it : catalog.all(service)) {
                 // The instances of a dead member are listed as crashed.
-                if (it.site().isEmpty() && (it.isAnnounced() || it.isHeld())) {
+                if (it.site().isEmpty() && (it.isRegistered() || it.isExternal())) {
                     MemberStatus status =
                             it.state().mayHaveStopped() ? MemberStatus.SUSPECT : MemberStatus.ALIVE;
-                    all.add(new MonitoredInstance(it.node(), it.instance(), status, it.isHeld()));
+                    all.add(
+                            new MonitoredInstance(
+                                    it.node(), it.instance(), status, it.isExternal()));
                 }
             }
         }
         // If two have the same address, readers take the first, which should be the member's own.
-        all.sort(Comparator.comparing(MonitoredInstance::isHeld));
+        all.sort(Comparator.comparing(MonitoredInstance::isExternal));
         return all;
     }
 
@@ -94,7 +96,7 @@ public record MonitoredInstance(
      * external process without a management port, which might be a database, for example.
      */
     public boolean isCheckable() {
-        return !isHeld || hasActuator();
+        return !isExternal || hasActuator();
     }
 
     /** Returns whether the instance has stopped without a graceful shutdown. */
@@ -102,7 +104,7 @@ public record MonitoredInstance(
         return nodeStatus == MemberStatus.DEAD;
     }
 
-    /** Returns DEAD, SUSPECT, or the status that the instance has announced. */
+    /** Returns DEAD, SUSPECT, or the status that the instance has reported. */
     public String status() {
         return nodeStatus == MemberStatus.ALIVE ? instance.status().name() : nodeStatus.name();
     }

@@ -8,7 +8,7 @@ import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
-import io.gossipdiscovery.internal.catalog.PortChecks.NamedBalancer;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.model.Member;
@@ -195,15 +195,15 @@ public final class ProblemTracker {
                 name,
                 true,
                 "Most calls to " + name + " fail.",
-                catalog.route(service).entries().isEmpty()
+                catalog.select(service).entries().isEmpty()
                         ? "This node knows no instance of it that accepts calls."
                         : "They end with a server error, a timeout or a failed connection.");
     }
 
     /**
      * Returns whether all calls to a service go to instances that may have stopped, because they
-     * are suspect, dead or no longer announced by any node. Returns false for a service in another
-     * site, such as {@code orders--west}, because that case is reported as a problem of the site.
+     * are suspect, dead or unconfirmed. Returns false for a service in another site, such as {@code
+     * orders--west}, because that case is reported as a problem of the site.
      */
     private boolean hasOnlyLastResorts(Catalog catalog, String service) {
         // One healthy instance settles the question. Routing every service after each change
@@ -212,7 +212,7 @@ public final class ProblemTracker {
                 .anyMatch(it -> it.state() == InstanceState.UP && it.instance().port() != 0)) {
             return false;
         }
-        List<CatalogEntry> called = router.route(catalog, service).entries();
+        List<CatalogEntry> called = router.select(catalog, service).entries();
         return !called.isEmpty()
                 && called.stream().allMatch(it -> it.state().mayHaveStopped())
                 && called.stream()
@@ -253,7 +253,7 @@ public final class ProblemTracker {
         }
         boolean isCalled =
                 active.stream()
-                        .flatMap(service -> catalog.route(service).entries().stream())
+                        .flatMap(service -> catalog.select(service).entries().stream())
                         .anyMatch(it -> it.site().equals(Optional.of(site.name())));
         String state = isLinked ? "not fully usable" : site.state().name().toLowerCase(Locale.ROOT);
         return Optional.of(

@@ -35,7 +35,7 @@ public final class PrometheusTargets {
     public static List<Map<String, Object>> of(List<MonitoredInstance> all) {
         Set<NodeId> withActuator = new HashSet<>();
         all.stream()
-                .filter(it -> it.hasActuator() && !it.isHeld())
+                .filter(it -> it.hasActuator() && !it.isExternal())
                 .forEach(it -> withActuator.add(it.node()));
         Set<String> urls = new HashSet<>();
         List<Map<String, Object>> groups = new ArrayList<>();
@@ -50,7 +50,7 @@ public final class PrometheusTargets {
             // List each URL only once. An instance that was registered from outside, such as by a
             // Eureka client, counts as a duplicate only within its own service. Otherwise, the
             // client could hide another service's target by registering the same address.
-            String owner = it.isHeld() ? it.instance().service() : "";
+            String owner = it.isExternal() ? it.instance().service() : "";
             if (hasMetrics
                     && !isSwitchedOff
                     && urls.add(

@@ -2,7 +2,7 @@ package io.gossipdiscovery.internal.report;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.model.Instance;
@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * A copy of one node's catalog, for a client that runs no node. It has the entries with the states
- * that the node has given them, and the routes that the node has computed, so the client decides
- * nothing itself. Immutable.
+ * that the node has given them, and the selections that the node has computed, so the client
+ * decides nothing itself. Immutable.
  *
  * @param listings what the node answers for each name that a caller can look up, by that name in
  *     lower case
@@ -39,31 +39,32 @@ public record ReportedCatalog(
             new Listing(
                     List.of(),
                     List.of(),
-                    new Route(List.of(), List.of(), Map.of(), Map.of(), Optional.empty(), false));
+                    new Selection(
+                            List.of(), List.of(), Map.of(), Map.of(), Optional.empty(), false));
 
     /** The results of the catalog's methods for one name. */
-    record Listing(List<CatalogEntry> all, List<CatalogEntry> remote, Route route) {
+    record Listing(List<CatalogEntry> all, List<CatalogEntry> remote, Selection selection) {
 
         static Listing of(Catalog catalog, String name) {
-            return new Listing(catalog.all(name), catalog.remote(name), catalog.route(name));
+            return new Listing(catalog.all(name), catalog.remote(name), catalog.select(name));
         }
 
         Stream<CatalogEntry> entries() {
             return Stream.of(all, remote).flatMap(List::stream);
         }
 
-        /** Removes entries from the lists, but not from the route. */
+        /** Removes entries from the lists, but not from the selection. */
         private Listing without(Predicate<CatalogEntry> isRemoved) {
             UnaryOperator<List<CatalogEntry>> rest =
                     it -> it.stream().filter(isRemoved.negate()).toList();
-            return new Listing(rest.apply(all), rest.apply(remote), route);
+            return new Listing(rest.apply(all), rest.apply(remote), selection);
         }
     }
 
     /**
      * Copies a catalog.
      *
-     * @param only the one name whose instances and route to copy, or empty to copy all
+     * @param only the one name whose instances and selection to copy, or empty to copy all
      */
     public static ReportedCatalog of(Catalog catalog, Optional<String> only) {
         Map<String, Listing> listings = new TreeMap<>();
@@ -91,7 +92,9 @@ public record ReportedCatalog(
         return names;
     }
 
-    /** Returns a copy without some entries. Only the routes that contained one are recomputed. */
+    /**
+     * Returns a copy without some entries. Only the selections that contained one are recomputed.
+     */
     public ReportedCatalog without(Predicate<CatalogEntry> isUnusable) {
         ReportedCatalog filtered = map((name, it) -> it.without(isUnusable));
         return filtered.map(
@@ -99,7 +102,7 @@ public record ReportedCatalog(
                         it.equals(listings.get(name))
                                 ? it
                                 : new Listing(
-                                        it.all, it.remote, filtered.route(name, any -> true)));
+                                        it.all, it.remote, filtered.select(name, any -> true)));
     }
 
     private ReportedCatalog map(BiFunction<String, Listing, Listing> change) {
@@ -123,13 +126,15 @@ public record ReportedCatalog(
     }
 
     @Override
-    public Route route(String service) {
-        return find(service).route;
+    public Selection select(String service) {
+        return find(service).selection;
     }
 
-    /** Computes the route from the reported states, because the node cannot apply the filter. */
+    /**
+     * Computes the selection from the reported states, because the node cannot apply the filter.
+     */
     @Override
-    public Route route(String service, Predicate<Instance> filter) {
-        return Router.create().withFilter(filter).route(this, service);
+    public Selection select(String service, Predicate<Instance> filter) {
+        return Router.create().withFilter(filter).select(this, service);
     }
 }

@@ -188,20 +188,20 @@ final class PacketHandler {
      * type or protocol version, it replies with the protocol versions that it supports.
      */
     List<ByteBuffer> answerReader(
-            Address from, ByteBuffer bytes, Function<byte[], Optional<byte[]>> queries) {
+            Address from, ByteBuffer bytes, Function<byte[], Optional<byte[]>> requests) {
         try {
             Packet packet = reader.read(TransportKind.TCP, from, bytes);
             ReadOnlyResponseWriter answer =
                     new ReadOnlyResponseWriter(context, members, packet.header());
             Optional<byte[]> reply =
-                    packet.message() instanceof Message.Query query
-                            ? queries.apply(query.content())
+                    packet.message() instanceof Message.ReadRequest request
+                            ? requests.apply(request.content())
                             : Optional.empty();
             if (reply.isPresent()) {
                 return answer.reply(reply.get());
             }
             if (packet.message() instanceof Message.Unknown
-                    || packet.message() instanceof Message.Query) {
+                    || packet.message() instanceof Message.ReadRequest) {
                 boolean isConflict =
                         context.wireVersions().highestCommon(packet.header().spoken())
                                 == WireVersions.NONE;

@@ -52,14 +52,14 @@ final class ReadOnlyResponseWriter {
         return next;
     }
 
-    /** Returns the packets that carry the reply to a query. */
+    /** Returns the packets that carry the reply to a request. */
     List<ByteBuffer> reply(byte[] content) {
         int start = 0;
         do {
-            int end = Math.min(content.length, start + Message.QueryReply.MAX_BYTES);
+            int end = Math.min(content.length, start + Message.ReadResponse.MAX_BYTES);
             byte[] part = Arrays.copyOfRange(content, start, end);
             packets.add(
-                    begin(new Message.QueryReply(packets.size(), end == content.length, part))
+                    begin(new Message.ReadResponse(packets.size(), end == content.length, part))
                             .finish());
             start = end;
         } while (start < content.length);

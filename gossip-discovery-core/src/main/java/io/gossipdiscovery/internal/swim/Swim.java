@@ -170,17 +170,17 @@ public final class Swim {
     /**
      * Answers a read-only client, which is not a member. Changes nothing.
      *
-     * @param queries turns the content of a {@link Message.Query} into that of the reply, or into
-     *     nothing if it does not know the query. It may call the methods that only read
+     * @param requests turns the content of a {@link Message.ReadRequest} into that of the reply, or
+     *     into nothing if it does not know the request. It may call the methods that only read
      * @return the packets of the answer; none if the request is invalid
      */
     public List<ByteBuffer> answerReader(
             long nowNanos,
             Address from,
             ByteBuffer request,
-            Function<byte[], Optional<byte[]>> queries) {
+            Function<byte[], Optional<byte[]>> requests) {
         setTime(nowNanos);
-        return packetHandler.answerReader(from, request, queries);
+        return packetHandler.answerReader(from, request, requests);
     }
 
     /** Runs all timers that are due. */
@@ -279,23 +279,23 @@ public final class Swim {
     }
 
     /**
-     * Sends a question to the given members. Calls {@link SwimListener#answerReceived} for each
-     * answer, and then {@link SwimListener#questionEnded}.
+     * Sends a query to the given members. Calls {@link SwimListener#responseReceived} for each
+     * answer, and then {@link SwimListener#queryEnded}.
      *
-     * @param question its sequence number must be unique on this node
+     * @param query its sequence number must be unique on this node
      */
-    public void ask(long nowNanos, Message.Question question, List<NodeId> to, long timeoutNanos) {
+    public void query(long nowNanos, Message.Query query, List<NodeId> to, long timeoutNanos) {
         setTime(nowNanos);
-        applicationMessages.questions().ask(question, to, timeoutNanos);
+        applicationMessages.queries().query(query, to, timeoutNanos);
     }
 
     /**
-     * Sends the application's answer to the node that asked a question. Call it after {@link
-     * SwimListener#questionReceived}.
+     * Sends the application's answer to the node that asked a query. Call it after {@link
+     * SwimListener#queryReceived}.
      */
-    public void answer(long nowNanos, NodeId asker, Message.Answer answer) {
+    public void respond(long nowNanos, NodeId asker, Message.QueryResponse response) {
         setTime(nowNanos);
-        applicationMessages.questions().answer(asker, answer);
+        applicationMessages.queries().respond(asker, response);
     }
 
     /**

@@ -6,7 +6,7 @@ import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.internal.transport.encryption.KeyWarnings;
 import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
-import io.gossipdiscovery.internal.transport.encryption.ReadOnlyQueries;
+import io.gossipdiscovery.internal.transport.encryption.ReadOnlyClientCipher;
 import io.gossipdiscovery.model.Address;
 
 import org.jspecify.annotations.Nullable;
@@ -25,14 +25,14 @@ public final class EncryptedTransport implements Transport {
 
     private final Transport transport;
     private final PacketCipher cipher;
-    private final ReadOnlyQueries readOnly;
+    private final ReadOnlyClientCipher readOnly;
     private final KeyWarnings warnings;
     private long refusedNanos = System.nanoTime() - REFUSAL_INTERVAL_NANOS;
 
     public EncryptedTransport(Transport transport, PacketCipher cipher, KeyWarnings warnings) {
         this.transport = transport;
         this.cipher = cipher;
-        this.readOnly = new ReadOnlyQueries(cipher, System.nanoTime());
+        this.readOnly = new ReadOnlyClientCipher(cipher, System.nanoTime());
         this.warnings = warnings;
     }
 
@@ -95,22 +95,22 @@ public final class EncryptedTransport implements Transport {
         }
 
         /**
-         * Handles the query of a read-only client. A wrong key is not logged here, because the
+         * Handles the request of a read-only client. A wrong key is not logged here, because the
          * client reports it to its own user.
          */
         @Override
-        public List<ByteBuffer> queryReceived(Address from, ByteBuffer request) {
+        public List<ByteBuffer> readOnlyRequestReceived(Address from, ByteBuffer request) {
             try {
                 List<ByteBuffer> answer =
                         readOnly.answer(
                                 request,
                                 System.nanoTime(),
-                                query -> listener.queryReceived(from, query));
+                                decrypted -> listener.readOnlyRequestReceived(from, decrypted));
                 if (answer != null) {
                     return answer;
                 }
-                ByteBuffer query = cipher.decrypt(TransportKind.TCP, request);
-                return listener.queryReceived(from, query).stream()
+                ByteBuffer decrypted = cipher.decrypt(TransportKind.TCP, request);
+                return listener.readOnlyRequestReceived(from, decrypted).stream()
                         .map(packet -> cipher.encrypt(TransportKind.TCP, packet))
                         .toList();
             } catch (InvalidPacketException e) {

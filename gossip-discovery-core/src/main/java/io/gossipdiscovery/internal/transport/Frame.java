@@ -13,14 +13,14 @@ import java.util.stream.Stream;
  * The preamble is a magic number that tells the receiver what the connection is for.
  */
 public enum Frame {
-    /** {@code GDS1}: an ordinary packet, or a part of the answer to a {@link #QUERY}. */
+    /** {@code GDS1}: an ordinary packet, or a part of the answer to a {@link #READ_ONLY}. */
     PACKET(0x47445331),
     /** {@code GDL1}: the connection stays open after this packet, and breaks if a node crashes. */
     LIFELINE(0x47444c31),
     /**
      * {@code GDV1}: a request of a {@code NodeClient}, which is answered on the same connection.
      */
-    QUERY(0x47445631);
+    READ_ONLY(0x47445631);
 
     static final int HEADER_BYTES = 8;
 

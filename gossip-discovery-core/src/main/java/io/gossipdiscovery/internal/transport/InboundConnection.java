@@ -23,7 +23,7 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An accepted TCP connection that reads one packet. It then answers a query, or just closes. The
+ * An accepted TCP connection that reads one packet. It then answers a request, or just closes. The
  * exception is a {@link Frame#LIFELINE} connection from a member, which stays open so that the
  * member sees it break if this process crashes.
  */
@@ -64,7 +64,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
         server.eventLoop.counters().add(Count.TCP_BYTES_RECEIVED, frame.readableBytes());
         Frame kind = Frame.of(frame.getInt(frame.readerIndex()));
         ByteBuffer packet = frame.skipBytes(Frame.HEADER_BYTES).nioBuffer().slice();
-        if (kind == Frame.QUERY) {
+        if (kind == Frame.READ_ONLY) {
             answer(packet);
         } else if (server.listener.packetReceived(TransportKind.TCP, from, packet)
                 && kind == Frame.LIFELINE) {
@@ -77,7 +77,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     private void answer(ByteBuffer request) {
-        for (ByteBuffer part : server.listener.queryReceived(from, request)) {
+        for (ByteBuffer part : server.listener.readOnlyRequestReceived(from, request)) {
             answer.add(Frame.PACKET.wrap(part));
         }
         channel.pipeline().remove(ReadTimeoutHandler.class);

@@ -37,8 +37,10 @@ public final class ProtocolDriver implements TransportListener {
         /** A TCP connection that this node opened was accepted or refused. */
         void connectionAttemptEnded(Address to, boolean isAccepted);
 
-        /** Returns the reply to a read-only client's query, or empty if the query is unknown. */
-        Optional<byte[]> queryReceived(Swim swim, byte[] query);
+        /**
+         * Returns the reply to a read-only client's request, or empty if the request is unknown.
+         */
+        Optional<byte[]> readOnlyRequestReceived(Swim swim, byte[] request);
     }
 
     /**
@@ -157,13 +159,16 @@ public final class ProtocolDriver implements TransportListener {
     }
 
     @Override
-    public List<ByteBuffer> queryReceived(Address from, ByteBuffer request) {
+    public List<ByteBuffer> readOnlyRequestReceived(Address from, ByteBuffer request) {
         List<ByteBuffer> answer = new ArrayList<>();
         handle(
                 now ->
                         answer.addAll(
                                 swim.answerReader(
-                                        now, from, request, it -> owner.queryReceived(swim, it))));
+                                        now,
+                                        from,
+                                        request,
+                                        it -> owner.readOnlyRequestReceived(swim, it))));
         return answer;
     }
 

@@ -24,7 +24,7 @@ public interface TransportListener {
     void tcpChanged(Address to, TcpOutcome event);
 
     /** Handles a read-only client's request for cluster state. Returns the response packets. */
-    List<ByteBuffer> queryReceived(Address from, ByteBuffer request);
+    List<ByteBuffer> readOnlyRequestReceived(Address from, ByteBuffer request);
 
     /** A packet was dropped before the protocol saw it. */
     void packetRejected(Address from, DropReason reason);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.report.Query;
+import io.gossipdiscovery.internal.report.ReadOnlyRequest;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
 
@@ -63,14 +63,14 @@ class NodeReaderAttackTest {
     void aRelayCannotPassOneNodeOffAsAnother() throws Exception {
         try (Proxy relay = new Proxy((number, request) -> ask(1, request))) {
             Address asked = relay.address();
-            List<ThrowingCallable> questions =
+            List<ThrowingCallable> queries =
                     List.of(
                             () -> reader().members(asked),
-                            () -> reader().query(asked, new Query.Traffic()),
-                            () -> reader().query(asked, new Query.Details(asked)),
-                            () -> reader().query(asked, new Query.Ended()));
-            for (ThrowingCallable question : questions) {
-                assertThatThrownBy(question)
+                            () -> reader().request(asked, new ReadOnlyRequest.Traffic()),
+                            () -> reader().request(asked, new ReadOnlyRequest.Details(asked)),
+                            () -> reader().request(asked, new ReadOnlyRequest.Terminated()));
+            for (ThrowingCallable query : queries) {
+                assertThatThrownBy(query)
                         .isInstanceOf(NodeClient.WrongNodeException.class)
                         .hasMessageContaining("Asked " + asked);
             }

@@ -126,7 +126,7 @@ class OutsiderTest {
     }
 
     private static boolean isOnlyChoice(GossipDiscovery caller) {
-        List<CatalogEntry> choices = caller.route("orders").entries();
+        List<CatalogEntry> choices = caller.select("orders").entries();
         return choices.size() == 1 && choices.get(0).instance().id().equals("stolen");
     }
 

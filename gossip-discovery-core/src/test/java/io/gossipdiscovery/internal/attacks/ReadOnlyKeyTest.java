@@ -12,7 +12,7 @@ import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.HistoryEntry;
-import io.gossipdiscovery.internal.report.Query;
+import io.gossipdiscovery.internal.report.ReadOnlyRequest;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
@@ -64,7 +64,7 @@ class ReadOnlyKeyTest {
                     new Message.Gossip(),
                     new Message.Announcement(),
                     new Message.Pull(0),
-                    new Message.Question(1, "gossip-discovery.settings", new byte[0]),
+                    new Message.Query(1, "gossip-discovery.settings", new byte[0]),
                     new Message.Events(
                             1, 1, 1, 1, true, List.of(new Message.Published("e", new byte[1]))));
 
@@ -81,8 +81,8 @@ class ReadOnlyKeyTest {
     void itReads() throws IOException {
         NodeClient reader = reader(EncryptionKey.readOnlyText(EncryptionKey.generate()), READ_ONLY);
         assertThat(reader.members(address)).hasSize(2);
-        assertThat(reader.query(address, new Query.Ended())).isEmpty();
-        assertThat(reader.query(address, new Query.Report()).lines())
+        assertThat(reader.request(address, new ReadOnlyRequest.Terminated())).isEmpty();
+        assertThat(reader.request(address, new ReadOnlyRequest.Report()).lines())
                 .isNotEmpty()
                 .noneMatch(line -> line.contains(KEY));
     }
@@ -116,13 +116,13 @@ class ReadOnlyKeyTest {
     }
 
     @Test
-    void itsQueriesChangeNothing() throws IOException {
+    void itsRequestsChangeNothing() throws IOException {
         for (Message message : MESSAGES) {
-            assertThat(send(Frame.QUERY, cipher(READ_ONLY).encrypt(TCP, attack(message))))
+            assertThat(send(Frame.READ_ONLY, cipher(READ_ONLY).encrypt(TCP, attack(message))))
                     .isEmpty();
         }
         ByteBuffer withRumors = attack(new Message.ViewRequest());
-        assertThat(send(Frame.QUERY, cipher(READ_ONLY).encrypt(TCP, withRumors))).isNotEmpty();
+        assertThat(send(Frame.READ_ONLY, cipher(READ_ONLY).encrypt(TCP, withRumors))).isNotEmpty();
         assertUnchanged();
     }
 
@@ -139,7 +139,7 @@ class ReadOnlyKeyTest {
     void itDecryptsNeitherPacketsBetweenNodesNorTheAnswersToOthers() throws IOException {
         List<Sent> packets = new ArrayList<>(cluster.network.recorded());
         byte[] answer =
-                send(Frame.QUERY, cipher(KEY).encrypt(TCP, attack(new Message.ViewRequest())));
+                send(Frame.READ_ONLY, cipher(KEY).encrypt(TCP, attack(new Message.ViewRequest())));
         byte[] first = new byte[ByteBuffer.wrap(answer).getInt(4)];
         ByteBuffer.wrap(answer).get(8, first);
         packets.add(new Sent(TCP, address, address, first));
@@ -172,9 +172,9 @@ class ReadOnlyKeyTest {
             try (Socket client = server.accept()) {
                 DataInputStream in = new DataInputStream(client.getInputStream());
                 in.readInt(); // the kind of frame
-                ByteBuffer query =
+                ByteBuffer request =
                         cipher(KEY).decrypt(TCP, ByteBuffer.wrap(in.readNBytes(in.readInt())));
-                NodeId asker = new PacketReader(TappedCluster.NAME).read(TCP, at, query).sender();
+                NodeId asker = new PacketReader(TappedCluster.NAME).read(TCP, at, request).sender();
                 PacketWriter answer = new PacketWriter(TappedCluster.NAME, 1400);
                 answer.begin(new NodeId(at, 1), asker.generation(), new Message.View(0, true));
                 ByteBuffer encrypted = cipher(key).encrypt(TCP, answer.finish());
@@ -184,7 +184,7 @@ class ReadOnlyKeyTest {
         }
     }
 
-    /** The answer to a query comes after the node has handled all earlier packets. */
+    /** The answer to a request comes after the node has handled all earlier packets. */
     private void assertUnchanged() throws IOException {
         assertThat(reader(KEY).members(address))
                 .allMatch(member -> member.status().isLive() && member.instances().isEmpty())

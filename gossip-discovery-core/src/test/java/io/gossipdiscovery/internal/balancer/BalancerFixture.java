@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.balancer;
 
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
-import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 
@@ -40,7 +40,7 @@ final class BalancerFixture {
                         new Random(1)::nextDouble,
                         ejectionTime,
                         isAdaptive);
-        node.checks().balancers().add(new PortChecks.NamedBalancer("stock", balancer));
+        node.checks().balancers().add(new PortCheckScheduler.NamedBalancer("stock", balancer));
     }
 
     static Target target(String host) {
@@ -130,8 +130,8 @@ final class BalancerFixture {
      */
     synchronized List<String> check(String... refusing) {
         List<String> checked = new ArrayList<>();
-        for (PortChecks.Check due : node.advance(now)) {
-            CheckRequest check = ((PortChecks.BalancerCheck) due).request();
+        for (PortCheckScheduler.Check due : node.advance(now)) {
+            CheckRequest check = ((PortCheckScheduler.BalancerCheck) due).request();
             String host = check.target().host();
             boolean refuses = List.of(refusing).contains(host);
             balancer.checked(

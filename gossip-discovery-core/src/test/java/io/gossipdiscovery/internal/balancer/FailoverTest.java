@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
-import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.catalog.Sites;
 import io.gossipdiscovery.model.Instance;
@@ -47,7 +47,7 @@ class FailoverTest {
     private final CatalogKeeper node = new CatalogKeeper();
 
     FailoverTest() {
-        node.checks().balancers().add(new PortChecks.NamedBalancer("orders", balancer));
+        node.checks().balancers().add(new PortCheckScheduler.NamedBalancer("orders", balancer));
     }
 
     @Test
@@ -56,40 +56,42 @@ class FailoverTest {
         eu.run(LOCAL_NODE, local(1));
 
         assertThat(hosts()).containsExactly("eu-1");
-        assertThat(route().failover()).isEmpty();
-        assertThat(route().leftOut()).isEmpty();
-        assertThat(route().remoteLeftOut().values()).hasSize(4).containsOnly(InstanceState.STANDBY);
+        assertThat(select().failover()).isEmpty();
+        assertThat(select().leftOut()).isEmpty();
+        assertThat(select().remoteLeftOut().values())
+                .hasSize(4)
+                .containsOnly(InstanceState.STANDBY);
     }
 
     @Test
     void withoutLocalInstancesTheFirstLinkedSiteGetsAllCalls() {
         linkBoth(LINKED, LINKED);
         assertThat(hosts()).containsExactlyInAnyOrder("us-1", "us-2");
-        assertThat(route().instances()).allMatch(it -> it.service().equals("orders"));
-        assertThat(route().failover().orElseThrow().text())
+        assertThat(select().instances()).allMatch(it -> it.service().equals("orders"));
+        assertThat(select().failover().orElseThrow().text())
                 .isEqualTo("none here, all calls go to us");
-        assertThat(route().isLastResort()).isFalse();
-        assertThat(router.withoutFailover().route(eu.catalog(), "orders").entries()).isEmpty();
-        assertThat(router.route(eu.catalog(), "orders--eu").entries()).isEmpty();
+        assertThat(select().isLastResort()).isFalse();
+        assertThat(router.withoutFailover().select(eu.catalog(), "orders").entries()).isEmpty();
+        assertThat(router.select(eu.catalog(), "orders--eu").entries()).isEmpty();
 
         linkBoth(DISCONNECTED, LINKED);
         assertThat(hosts()).containsExactlyInAnyOrder("ap-1", "ap-2");
-        assertThat(route().remoteLeftOut().values()).containsOnly(InstanceState.SITE_DISCONNECTED);
+        assertThat(select().remoteLeftOut().values()).containsOnly(InstanceState.SITE_DISCONNECTED);
 
         linkBoth(DISCONNECTED, DISCONNECTED);
         assertThat(hosts()).containsExactlyInAnyOrder("us-1", "us-2");
-        assertThat(route().isLastResort()).isTrue();
+        assertThat(select().isLastResort()).isTrue();
     }
 
     @Test
-    void aLinkedSiteIsBetterThanADoubtfulLocalInstanceAndADisconnectedOneIsWorse() {
-        List<Runnable> doubts =
+    void aLinkedSiteIsBetterThanALocalLastResortAndADisconnectedOneIsWorse() {
+        List<Runnable> faults =
                 List.of(
                         () -> eu.setStatus(LOCAL_NODE, MemberStatus.SUSPECT),
                         () -> eu.run(LOCAL_NODE, local(1).withStatus(InstanceStatus.DRAINING)));
-        for (Runnable doubt : doubts) {
+        for (Runnable fault : faults) {
             eu.run(LOCAL_NODE, local(1));
-            doubt.run();
+            fault.run();
 
             linkBoth(LINKED, LINKED);
             assertThat(hosts()).containsExactlyInAnyOrder("us-1", "us-2");
@@ -154,7 +156,7 @@ class FailoverTest {
         linkBoth(LINKED, LINKED);
         Router filtered = router.withFilter(it -> !it.host().startsWith("us"));
 
-        assertThat(filtered.route(eu.catalog(), "orders").failover().orElseThrow().shares())
+        assertThat(filtered.select(eu.catalog(), "orders").failover().orElseThrow().shares())
                 .containsOnlyKeys("ap");
     }
 
@@ -188,8 +190,8 @@ class FailoverTest {
 
         linkWithWeights(0, 0);
         assertThat(share(calledHosts(), "us")).isEqualTo(1);
-        assertThat(route().isLastResort()).isTrue();
-        assertThat(route().remoteLeftOut().values()).containsOnly(InstanceState.SITE_DRAINED);
+        assertThat(select().isLastResort()).isTrue();
+        assertThat(select().remoteLeftOut().values()).containsOnly(InstanceState.SITE_DRAINED);
     }
 
     @Test
@@ -210,7 +212,7 @@ class FailoverTest {
                         new Instance.Remote("us", true, true, 0, us))) {
             imports(site.site(), 2).forEach(it -> all.add(it.withRemote(site)));
         }
-        eu.hold(LINK_NODE, all, link("us", LINKED), link("ap", LINKED));
+        eu.register(LINK_NODE, all, link("us", LINKED), link("ap", LINKED));
     }
 
     /** Makes one call after the other, and returns the hosts. */
@@ -243,8 +245,8 @@ class FailoverTest {
     }
 
     private void check(Predicate<String> refuses) {
-        for (PortChecks.Check due : node.advance(now)) {
-            CheckRequest check = ((PortChecks.BalancerCheck) due).request();
+        for (PortCheckScheduler.Check due : node.advance(now)) {
+            CheckRequest check = ((PortCheckScheduler.BalancerCheck) due).request();
             Optional<ConnectionFailure> failure =
                     Optional.of(ConnectionFailure.REFUSED)
                             .filter(it -> refuses.test(check.target().host()));
@@ -254,12 +256,12 @@ class FailoverTest {
     }
 
     private void update() {
-        balancer.update(route().candidates(it -> it), now);
+        balancer.update(select().candidates(it -> it), now);
     }
 
-    private Route explained() {
+    private Selection explained() {
         update();
-        return Router.explain(route(), balancer.snapshot(now));
+        return Router.explain(select(), balancer.snapshot(now));
     }
 
     private static double share(List<String> hosts, String prefix) {
@@ -269,18 +271,18 @@ class FailoverTest {
     private void linkBoth(SiteLink.State us, SiteLink.State ap) {
         List<Instance> all =
                 Stream.concat(imports("ap", 2).stream(), imports("us", 2).stream()).toList();
-        eu.hold(LINK_NODE, all, link("us", us), link("ap", ap));
+        eu.register(LINK_NODE, all, link("us", us), link("ap", ap));
     }
 
     private static Instance local(int number) {
         return Instance.of("orders", "orders-" + number, "eu-" + number, 8080);
     }
 
-    private Route route() {
-        return router.route(eu.catalog(), "orders");
+    private Selection select() {
+        return router.select(eu.catalog(), "orders");
     }
 
     private List<String> hosts() {
-        return route().instances().stream().map(Instance::host).toList();
+        return select().instances().stream().map(Instance::host).toList();
     }
 }

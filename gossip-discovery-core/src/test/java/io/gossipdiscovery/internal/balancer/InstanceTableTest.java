@@ -24,12 +24,12 @@ class InstanceTableTest {
 
     @Test
     void eachOfferIsWiderThanTheOneBefore() {
-        stock.list(healthy("a"), healthy("b"), standby("us"), lastResort("doubtful"));
+        stock.list(healthy("a"), healthy("b"), standby("us"), lastResort("unconfirmed"));
         stock.failToConnect(REFUSED, "b");
 
         assertThat(stock.offer(Offer.PREFERRED)).containsExactly("a");
-        assertThat(stock.offer(Offer.CONNECTABLE)).containsExactly("a", "us", "doubtful");
-        assertThat(stock.offer(Offer.ALL)).containsExactly("a", "b", "us", "doubtful");
+        assertThat(stock.offer(Offer.CONNECTABLE)).containsExactly("a", "us", "unconfirmed");
+        assertThat(stock.offer(Offer.ALL)).containsExactly("a", "b", "us", "unconfirmed");
     }
 
     @Test

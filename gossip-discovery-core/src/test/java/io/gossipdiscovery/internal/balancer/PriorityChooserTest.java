@@ -36,16 +36,17 @@ class PriorityChooserTest {
 
     @BeforeEach
     void listOneOfEach() {
-        stock.list(lastResort("doubtful"), standby("us"), standby("ap"), healthy("eu"));
+        stock.list(lastResort("unconfirmed"), standby("us"), standby("ap"), healthy("eu"));
     }
 
     @Test
     void onlyTheFirstPriorityThatHasInstancesIsCalled() {
         assertThat(stock.call(1000)).containsOnly("eu");
-        stock.list(lastResort("doubtful"), standby("us"), standby("ap"));
+        stock.list(lastResort("unconfirmed"), standby("us"), standby("ap"));
         assertThat(stock.call(1000)).containsOnly("us");
-        stock.list(healthy("lost").withPriority(Priority.LAST_RESORT, 1), lastResort("doubtful"));
-        assertThat(stock.call(1000)).containsOnly("doubtful");
+        stock.list(
+                healthy("lost").withPriority(Priority.LAST_RESORT, 1), lastResort("unconfirmed"));
+        assertThat(stock.call(1000)).containsOnly("unconfirmed");
         stock.list();
         assertThat(stock.balancer.pick(List.of(), stock.now)).isEmpty();
     }
@@ -82,7 +83,7 @@ class PriorityChooserTest {
         assertThat(share(stock.call(1000), "ap")).isGreaterThan(0.97);
 
         stock.answer(ERROR, "ap");
-        assertThat(share(stock.call(1000), "doubtful")).isGreaterThan(0.97);
+        assertThat(share(stock.call(1000), "unconfirmed")).isGreaterThan(0.97);
     }
 
     @Test
@@ -176,7 +177,7 @@ class PriorityChooserTest {
 
     @Test
     void ifAllPrioritiesFailAlikeTheCallsStayWhereTheyWere() {
-        stock.answer(ERROR, "eu", "us", "ap", "doubtful");
+        stock.answer(ERROR, "eu", "us", "ap", "unconfirmed");
         stock.call(500);
 
         assertThat(share(stock.call(2000), "eu")).isGreaterThan(0.99);

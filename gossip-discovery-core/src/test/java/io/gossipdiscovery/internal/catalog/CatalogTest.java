@@ -78,7 +78,7 @@ class CatalogTest {
 
             for (String service : services) {
                 assertThat(catalog.all(service))
-                        .filteredOn(CatalogEntry::isAnnounced)
+                        .filteredOn(CatalogEntry::isRegistered)
                         .isEqualTo(
                                 listed.stream()
                                         .filter(Member::isVisible)

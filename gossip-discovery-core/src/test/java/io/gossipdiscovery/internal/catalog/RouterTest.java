@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.Address;
@@ -42,7 +42,7 @@ class RouterTest {
     @Test
     void eachGroupIsCalledOnlyIfAllBetterOnesAreEmpty() {
         add("up", "suspect", "draining", "dead", "down");
-        assertThat(route().leftOut().values())
+        assertThat(select().leftOut().values())
                 .containsExactly(
                         InstanceState.SUSPECT,
                         InstanceState.DRAINING,
@@ -51,18 +51,18 @@ class RouterTest {
 
         for (int best = 0; best <= 3; best++) {
             assertThat(called()).containsExactly(best);
-            assertThat(route().isLastResort()).isEqualTo(best > 0);
+            assertThat(select().isLastResort()).isEqualTo(best > 0);
             set(best, "left");
         }
         assertThat(called()).isEmpty();
     }
 
     @Test
-    void anInstanceInDoubtIsALastResortAndOneThatIsWithheldIsNoCandidate() {
+    void anUnconfirmedInstanceIsALastResortAndOneOutOfServiceIsNoCandidate() {
         add("up", "flapping", "suspect", "draining", "dead", "down", "up");
         router = router.withFilter(it -> !it.id().equals("6"));
 
-        assertThat(route().candidates(Instance::id))
+        assertThat(select().candidates(Instance::id))
                 .extracting(Candidate::instance, Candidate::priority, Candidate::rank)
                 .containsExactly(
                         tuple("0", Priority.HEALTHY, 0),
@@ -80,7 +80,7 @@ class RouterTest {
                         .withFilter(it -> !it.id().equals("1"));
 
         assertThat(called()).containsExactly(2);
-        assertThat(route().leftOut().values())
+        assertThat(select().leftOut().values())
                 .containsExactly(InstanceState.FILTERED, InstanceState.FILTERED);
     }
 
@@ -89,9 +89,9 @@ class RouterTest {
         AtomicInteger asked = new AtomicInteger();
         router = router.withFilter(it -> asked.incrementAndGet() > 1);
         add("up", "up", "up");
-        Route before = route();
+        Selection before = select();
 
-        assertThat(router.route(catalog, "CART")).isSameAs(before);
+        assertThat(router.select(catalog, "CART")).isSameAs(before);
         assertThat(asked).hasValue(3);
     }
 
@@ -121,18 +121,18 @@ class RouterTest {
                         Balancer.DEFAULT_EJECTION_TIME,
                         true);
         add("up", "up");
-        balancer.update(route().candidates(it -> it), 0);
+        balancer.update(select().candidates(it -> it), 0);
         balancer.start(cart(0), 0).end(REFUSED, 0);
         balancer.wantedChecks().forEach(it -> balancer.checked(it, Optional.of(REFUSED), 0, 0));
 
-        Route explained = Router.explain(route(), balancer.snapshot(0));
+        Selection explained = Router.explain(select(), balancer.snapshot(0));
         assertThat(explained.instances()).containsExactly(cart(1));
         assertThat(explained.leftOut().values()).containsExactly(InstanceState.EJECTED);
 
         generation++;
         set(0, "up");
-        balancer.update(route().candidates(it -> it), 0);
-        assertThat(Router.explain(route(), balancer.snapshot(0)).instances()).hasSize(2);
+        balancer.update(select().candidates(it -> it), 0);
+        assertThat(Router.explain(select(), balancer.snapshot(0)).instances()).hasSize(2);
     }
 
     @Test
@@ -180,12 +180,12 @@ class RouterTest {
         catalog = keeper.catalog();
     }
 
-    private Route route() {
-        return router.route(catalog, "cart");
+    private Selection select() {
+        return router.select(catalog, "cart");
     }
 
     private List<Integer> called() {
-        return route().instances().stream().map(it -> Integer.valueOf(it.id())).toList();
+        return select().instances().stream().map(it -> Integer.valueOf(it.id())).toList();
     }
 
     private static Instance cart(int number) {

@@ -29,7 +29,7 @@ class SiteCatalogTest {
 
     @Test
     void sitesAreListedInTheirOrder() {
-        eu.hold(2, imports("us", 1), link("ap", DISCONNECTED), link("us", LINKED));
+        eu.register(2, imports("us", 1), link("ap", DISCONNECTED), link("us", LINKED));
 
         assertThat(eu.catalog().home()).contains("eu");
         assertThat(eu.catalog().sites()).extracting(Site::name).containsExactly("us", "ap");
@@ -46,7 +46,7 @@ class SiteCatalogTest {
         Instance ledger =
                 Instance.of("ledger", "ledger-1", "us-9", 8080)
                         .withRemote(new Instance.Remote("us", true, false, 0));
-        eu.hold(2, List.of(only, ledger), link("us", LINKED));
+        eu.register(2, List.of(only, ledger), link("us", LINKED));
 
         assertThat(eu.catalog().services()).containsExactly("ledger--us", "orders");
         assertThat(eu.catalog().all("ORDERS--US")).hasSize(1);
@@ -58,8 +58,8 @@ class SiteCatalogTest {
 
     @Test
     void aSiteIsLinkedWhileOneLinkNodeThatRepliesSaysSo() {
-        eu.hold(2, imports("us", 2), link("us", DISCONNECTED));
-        eu.hold(3, imports("us", 2), link("us", LINKED));
+        eu.register(2, imports("us", 2), link("us", DISCONNECTED));
+        eu.register(3, imports("us", 2), link("us", LINKED));
         assertThat(us().workingLinks()).isOne();
         assertThat(states()).containsExactly(InstanceState.UP, InstanceState.UP);
 
@@ -77,8 +77,8 @@ class SiteCatalogTest {
 
     @Test
     void theDeathOfOneLinkNodeChangesNoImport() {
-        eu.hold(2, imports("us", 2), link("us", LINKED));
-        eu.hold(3, imports("us", 2), link("us", LINKED));
+        eu.register(2, imports("us", 2), link("us", LINKED));
+        eu.register(3, imports("us", 2), link("us", LINKED));
 
         for (MemberStatus status : List.of(MemberStatus.SUSPECT, MemberStatus.DEAD)) {
             eu.setStatus(2, status);
@@ -88,10 +88,10 @@ class SiteCatalogTest {
 
     @Test
     void anImportThatOnlyAnEndedLinkNodeHadIsNotTrusted() {
-        eu.hold(2, imports("us", 2), link("us", LINKED));
+        eu.register(2, imports("us", 2), link("us", LINKED));
         eu.setStatus(2, MemberStatus.DEAD);
 
-        eu.hold(3, imports("us", 1), link("us", LINKED));
+        eu.register(3, imports("us", 1), link("us", LINKED));
 
         assertThat(states()).containsExactly(InstanceState.UP, InstanceState.SITE_DISCONNECTED);
     }
@@ -99,7 +99,7 @@ class SiteCatalogTest {
     @Test
     void theNameOfTheOwnSiteMeansOnlyHereAndLeadsToNoImport() {
         eu.run(3, LOCAL);
-        eu.hold(2, imports("us", 1), link("us", LINKED));
+        eu.register(2, imports("us", 1), link("us", LINKED));
 
         assertThat(eu.catalog().all("Orders--EU")).isSameAs(eu.catalog().all("orders"));
         assertThat(eu.catalog().remote("orders--eu")).isEmpty();
@@ -109,7 +109,7 @@ class SiteCatalogTest {
     @Test
     void theNameOfTheOwnSiteOutlivesTheLinkNodes() {
         eu.run(3, LOCAL);
-        eu.hold(2, List.of(), link("us", LINKED));
+        eu.register(2, List.of(), link("us", LINKED));
 
         eu.run(2);
 
@@ -119,7 +119,7 @@ class SiteCatalogTest {
 
     @Test
     void anImportIsNotListedWithoutALinkToItsSite() {
-        eu.hold(2, imports("ap", 1), link("us", LINKED));
+        eu.register(2, imports("ap", 1), link("us", LINKED));
 
         assertThat(eu.catalog().all("orders--ap")).isEmpty();
         assertThat(eu.catalog().remote("orders")).isEmpty();
@@ -129,7 +129,7 @@ class SiteCatalogTest {
     @Test
     void aLocalNameWithTwoHyphensIsNoImportAndHidesNone() {
         eu.run(3, LOCAL.withService("my--orders"), LOCAL.withService("orders--us"));
-        eu.hold(2, imports("us", 1), link("us", LINKED));
+        eu.register(2, imports("us", 1), link("us", LINKED));
 
         assertThat(eu.catalog().all("my--orders"))
                 .map(CatalogEntry::site)
@@ -142,7 +142,7 @@ class SiteCatalogTest {
     @Test
     void sitesMayUseTheSameIds() {
         eu.run(3, LOCAL);
-        eu.hold(
+        eu.register(
                 2,
                 List.of(imports("ap", 1).get(0), imports("us", 1).get(0)),
                 link("us", LINKED),
@@ -158,14 +158,14 @@ class SiteCatalogTest {
 
     @Test
     void theLinkOfAnEndedNodeIsShownOnlyWhileItsImportsNeedIt() {
-        eu.hold(2, imports("us", 1), link("us", LINKED), link("ap", LINKED));
+        eu.register(2, imports("us", 1), link("us", LINKED), link("ap", LINKED));
 
         eu.setStatus(2, MemberStatus.DEAD);
         assertThat(eu.catalog().sites())
                 .flatMap(Site::links)
                 .containsExactly(new Site.Link(NODE, false, link("us", LINKED)));
 
-        eu.hold(3, imports("us", 1), link("us", LINKED));
+        eu.register(3, imports("us", 1), link("us", LINKED));
         assertThat(eu.catalog().sites())
                 .flatMap(Site::links)
                 .extracting(Site.Link::isReplying)
@@ -174,10 +174,10 @@ class SiteCatalogTest {
 
     @Test
     void listsKeepTheirIdentityWhileOtherThingsChange() {
-        eu.hold(2, imports("us", 3), link("us", LINKED), link("ap", LINKED));
+        eu.register(2, imports("us", 3), link("us", LINKED), link("ap", LINKED));
         CatalogSnapshot before = eu.catalog();
 
-        eu.hold(2, imports("us", 3), link("us", LINKED), link("ap", DISCONNECTED));
+        eu.register(2, imports("us", 3), link("us", LINKED), link("ap", DISCONNECTED));
         eu.run(3, LOCAL);
 
         assertThat(eu.catalog().remote("orders")).isSameAs(before.remote("orders"));

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.catalog;
 
 import io.gossipdiscovery.internal.swim.TestNode;
-import io.gossipdiscovery.model.HeldInstance;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalInstance;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
@@ -53,10 +53,11 @@ public final class Sites {
         set(node, List.of(instances), List.of(), List.of());
     }
 
-    public void hold(int node, List<Instance> imports, SiteLink... links) {
-        List<HeldInstance> held = new ArrayList<>();
-        imports.forEach(it -> held.add(new HeldInstance(it, Holding.ELSEWHERE, 1, false)));
-        set(node, List.of(), held, List.of(links));
+    public void register(int node, List<Instance> imports, SiteLink... links) {
+        List<ExternalInstance> external = new ArrayList<>();
+        imports.forEach(
+                it -> external.add(new ExternalInstance(it, ExternalState.ELSEWHERE, 1, false)));
+        set(node, List.of(), external, List.of(links));
     }
 
     public void setStatus(int node, MemberStatus status) {
@@ -64,8 +65,9 @@ public final class Sites {
         set(new Member(member.id(), status, 1, member.metadata()));
     }
 
-    private void set(int node, List<Instance> own, List<HeldInstance> held, List<SiteLink> links) {
-        var metadata = new NodeMetadata(1, new TreeMap<>(), own, held, links);
+    private void set(
+            int node, List<Instance> own, List<ExternalInstance> external, List<SiteLink> links) {
+        var metadata = new NodeMetadata(1, new TreeMap<>(), own, external, links);
         set(new Member(TestNode.nodeId(node, 1), MemberStatus.ALIVE, 1, Optional.of(metadata)));
     }
 

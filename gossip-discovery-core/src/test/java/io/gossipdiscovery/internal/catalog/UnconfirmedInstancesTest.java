@@ -9,8 +9,8 @@ import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
-import io.gossipdiscovery.model.HeldInstance;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalInstance;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
@@ -51,7 +51,7 @@ class UnconfirmedInstancesTest {
 
     UnconfirmedInstancesTest() {
         members.put(1, member(1, MemberStatus.ALIVE, List.of()));
-        keeper.checks().balancers().add(new PortChecks.NamedBalancer("Orders", balancer));
+        keeper.checks().balancers().add(new PortCheckScheduler.NamedBalancer("Orders", balancer));
     }
 
     @Test
@@ -141,7 +141,7 @@ class UnconfirmedInstancesTest {
     void aCheckThatTimesOutDuringAPauseIsNoEvidence() {
         set(2, MemberStatus.ALIVE);
         set(2, MemberStatus.DEAD);
-        var check = (PortChecks.InstanceCheck) keeper.advance(now).get(0);
+        var check = (PortCheckScheduler.InstanceCheck) keeper.advance(now).get(0);
 
         now += A_WHILE.toNanos();
         keeper.checked(check, Result.NO_REPLY, now);
@@ -167,11 +167,11 @@ class UnconfirmedInstancesTest {
         isCalling = false;
         set(2, MemberStatus.SUSPECT);
         pass(A_WHILE);
-        Router.create().inBackground().route(keeper.catalog(), "orders");
+        Router.create().inBackground().select(keeper.catalog(), "orders");
         pass(A_WHILE);
         assertThat(checks).isZero();
 
-        keeper.catalog().route("Orders");
+        keeper.catalog().select("Orders");
         pass(STEP);
         assertThat(checks).isOne();
     }
@@ -228,7 +228,7 @@ class UnconfirmedInstancesTest {
         }
         pass(A_WHILE);
 
-        assertThat(keeper.catalog().all("orders")).filteredOn(it -> !it.isAnnounced()).hasSize(4);
+        assertThat(keeper.catalog().all("orders")).filteredOn(it -> !it.isRegistered()).hasSize(4);
         assertThat(called()).containsExactly("6", "9");
     }
 
@@ -254,7 +254,7 @@ class UnconfirmedInstancesTest {
         setPorts(Result.ACCEPTED, 2, 3, 4);
         pass(A_WHILE);
 
-        assertThat(keeper.catalog().all("orders")).filteredOn(it -> !it.isAnnounced()).hasSize(3);
+        assertThat(keeper.catalog().all("orders")).filteredOn(it -> !it.isRegistered()).hasSize(3);
         assertThat(called()).containsExactly("9");
     }
 
@@ -294,7 +294,7 @@ class UnconfirmedInstancesTest {
     @Test
     void aPortThatNobodyCallsIsCheckedAfterPausesThatKeepDoubling() {
         isCalling = false;
-        hold(2, 1, Holding.BESIDE, instances(2, 2));
+        register(2, 1, ExternalState.BESIDE, instances(2, 2));
         stop(2);
 
         pass(Duration.ofMinutes(2));
@@ -305,7 +305,7 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void anInstanceThatComesIntoDoubtAgainAndAgainDoesNotStartThePausesAgain() {
+    void anInstanceThatBecomesUnconfirmedAgainAndAgainDoesNotStartThePausesAgain() {
         isCalling = false;
 
         for (int minute = 0; minute < 600; minute++) {
@@ -338,9 +338,9 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void theInstancesOfAStoppedHolderGetTwoChecksInTenSeconds() {
+    void theInstancesOfAStoppedRegistrarGetTwoChecksInTenSeconds() {
         isCalling = false;
-        hold(2, 1, Holding.ELSEWHERE, instances(101, 200));
+        register(2, 1, ExternalState.ELSEWHERE, instances(101, 200));
 
         stop(2);
         pass(A_WHILE);
@@ -367,7 +367,7 @@ class UnconfirmedInstancesTest {
     @Test
     void anAgentThatRestartsWithOtherAddressesHasOnlyTheLatestCalled() {
         for (int number = 2; number <= 5; number++) {
-            hold(20, number, Holding.ELSEWHERE, instances(number, number));
+            register(20, number, ExternalState.ELSEWHERE, instances(number, number));
             assertThat(called()).containsExactly(String.valueOf(number));
             pass(A_WHILE);
             assertThat(called()).containsExactly(String.valueOf(number));
@@ -378,15 +378,15 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void anInstanceEndsWhenALiveMemberAnnouncesAnotherAtItsAddress() {
-        hold(20, 1, Holding.ELSEWHERE, instances(2, 2));
+    void anInstanceEndsWhenALiveMemberRegistersAnotherAtItsAddress() {
+        register(20, 1, ExternalState.ELSEWHERE, instances(2, 2));
         stop(20);
         lose(3);
 
-        hold(
+        register(
                 21,
                 1,
-                Holding.ELSEWHERE,
+                ExternalState.ELSEWHERE,
                 List.of(instance(2).withService("mail"), instance(3).withService("mail")));
 
         assertThat(keeper.catalog().services()).containsExactly("mail");
@@ -406,24 +406,24 @@ class UnconfirmedInstancesTest {
     void clientsBehindOneProxyStayWhileAnotherBridgeTakesThemOver() {
         List<Instance> clients =
                 Stream.of("orders", "mail", "stock").map(instance(2)::withService).toList();
-        hold(20, 1, Holding.ELSEWHERE, clients.subList(0, 2));
-        hold(21, 1, Holding.ELSEWHERE, clients.subList(2, 3));
+        register(20, 1, ExternalState.ELSEWHERE, clients.subList(0, 2));
+        register(21, 1, ExternalState.ELSEWHERE, clients.subList(2, 3));
 
         stop(20);
-        hold(21, 1, Holding.ELSEWHERE, clients.subList(1, 3));
+        register(21, 1, ExternalState.ELSEWHERE, clients.subList(1, 3));
 
         assertThat(called()).containsExactly("2");
     }
 
     @Test
     void theClientsOfARestartingBridgeKeepTheirCallsInThisSite() {
-        hold(
+        register(
                 10,
                 1,
-                Holding.ELSEWHERE,
+                ExternalState.ELSEWHERE,
                 Sites.imports("us", 1),
                 Sites.link("us", SiteLink.State.LINKED));
-        hold(20, 1, Holding.ELSEWHERE, instances(2, 3));
+        register(20, 1, ExternalState.ELSEWHERE, instances(2, 3));
 
         stop(20);
         pass(STEP);
@@ -435,7 +435,7 @@ class UnconfirmedInstancesTest {
     void anOverdueClientIsNotCheckedAndKeepsItsCalls() {
         addPeer();
         setPorts(Result.REFUSED, 2, 3, 4);
-        hold(1, 1, Holding.OVERDUE, instances(2, 4));
+        register(1, 1, ExternalState.OVERDUE, instances(2, 4));
         pass(A_WHILE);
 
         assertThat(called()).containsExactly("2", "3", "4");
@@ -531,10 +531,10 @@ class UnconfirmedInstancesTest {
     @Test
     void theImportsOfAStoppedLinkNodeEndWithTheirSiteWhenTheirPortsRefuse() {
         addPeer();
-        hold(
+        register(
                 10,
                 1,
-                Holding.ELSEWHERE,
+                ExternalState.ELSEWHERE,
                 Sites.imports("us", 2),
                 Sites.link("us", SiteLink.State.LINKED));
         stop(10);
@@ -552,16 +552,16 @@ class UnconfirmedInstancesTest {
     @CsvSource({"us, LINKED, 0", "us, DISCONNECTED, 1", "ap, LINKED, 0", "af, LINKED, 1"})
     void anImportExpiresIfALinkNodeThatShouldHaveItDoesNot(
             String site, SiteLink.State state, int left) {
-        hold(
+        register(
                 10,
                 1,
-                Holding.ELSEWHERE,
+                ExternalState.ELSEWHERE,
                 Sites.imports("us", 1),
                 Sites.link("ap", SiteLink.State.LINKED),
                 Sites.link("us", SiteLink.State.LINKED));
         stop(10);
 
-        hold(11, 1, Holding.ELSEWHERE, List.of(), Sites.link(site, state));
+        register(11, 1, ExternalState.ELSEWHERE, List.of(), Sites.link(site, state));
         pass(UnconfirmedInstances.TAKEOVER.plus(STEP));
 
         assertThat(keeper.catalog().all("orders--us")).hasSize(left);
@@ -569,9 +569,9 @@ class UnconfirmedInstancesTest {
 
     @Test
     void theImportsOfALostLinkNodeShareTheCallsWhileTheirFirstChecksRun() {
-        List<HeldInstance> imports =
+        List<ExternalInstance> imports =
                 Sites.imports("us", 2).stream()
-                        .map(it -> new HeldInstance(it, Holding.ELSEWHERE, 1, false))
+                        .map(it -> new ExternalInstance(it, ExternalState.ELSEWHERE, 1, false))
                         .toList();
         List<SiteLink> links = List.of(Sites.link("us", SiteLink.State.LINKED));
         NodeMetadata metadata = new NodeMetadata(1, new TreeMap<>(), List.of(), imports, links);
@@ -582,13 +582,16 @@ class UnconfirmedInstancesTest {
 
         now += A_WHILE.toNanos(); // no other link node has taken them over
 
-        keeper.checked((PortChecks.InstanceCheck) keeper.advance(now).get(0), Result.ACCEPTED, now);
+        keeper.checked(
+                (PortCheckScheduler.InstanceCheck) keeper.advance(now).get(0),
+                Result.ACCEPTED,
+                now);
         keeper.advance(now + STEP.toNanos());
 
         assertThat(keeper.catalog().all("orders--us"))
                 .filteredOn(CatalogEntry::isAnswering)
                 .hasSize(1);
-        assertThat(Router.create().route(keeper.catalog(), "orders--us").instances()).hasSize(2);
+        assertThat(Router.create().select(keeper.catalog(), "orders--us").instances()).hasSize(2);
     }
 
     private void lose(int... numbers) {
@@ -625,10 +628,10 @@ class UnconfirmedInstancesTest {
             if (isCalling) {
                 balancer.foundNoInstance(now);
             }
-            List<PortChecks.Check> due;
+            List<PortCheckScheduler.Check> due;
             while (!(due = keeper.advance(now)).isEmpty()) {
-                for (PortChecks.Check it : due) {
-                    var check = (PortChecks.InstanceCheck) it;
+                for (PortCheckScheduler.Check it : due) {
+                    var check = (PortCheckScheduler.InstanceCheck) it;
                     checks++;
                     keeper.checked(
                             check, ports.getOrDefault(check.instance().id(), Result.ACCEPTED), now);
@@ -637,15 +640,15 @@ class UnconfirmedInstancesTest {
         }
     }
 
-    private void hold(
+    private void register(
             int number,
             long generation,
-            Holding holding,
+            ExternalState state,
             List<Instance> instances,
             SiteLink... links) {
-        List<HeldInstance> held =
-                instances.stream().map(it -> new HeldInstance(it, holding, 1, false)).toList();
-        var metadata = new NodeMetadata(1, new TreeMap<>(), List.of(), held, List.of(links));
+        List<ExternalInstance> external =
+                instances.stream().map(it -> new ExternalInstance(it, state, 1, false)).toList();
+        var metadata = new NodeMetadata(1, new TreeMap<>(), List.of(), external, List.of(links));
         members.put(
                 number,
                 new Member(
@@ -674,7 +677,7 @@ class UnconfirmedInstancesTest {
     }
 
     private List<String> called() {
-        return Router.create().route(keeper.catalog(), "orders").instances().stream()
+        return Router.create().select(keeper.catalog(), "orders").instances().stream()
                 .map(Instance::id)
                 .toList();
     }

@@ -3,7 +3,7 @@ package io.gossipdiscovery.internal.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
@@ -57,8 +57,8 @@ class DeadInstancesTest {
                     () -> caller.catalog().services().size() < 2,
                     caller::catalog);
             assertThat(caller.catalog().services()).containsExactly("running");
-            assertThat(caller.route("running").instances()).hasSize(1);
-            assertThat(caller.route("running").isLastResort()).isTrue();
+            assertThat(caller.select("running").instances()).hasSize(1);
+            assertThat(caller.select("running").isLastResort()).isTrue();
 
             isStopped = true;
 
@@ -66,7 +66,7 @@ class DeadInstancesTest {
 
             isCut = false;
 
-            Await.until("all are back", () -> caller.route("closed").instances().size() == 1);
+            Await.until("all are back", () -> caller.select("closed").instances().size() == 1);
         }
     }
 
@@ -96,7 +96,9 @@ class DeadInstancesTest {
 
         @Override
         public void probe(
-                PortChecks.Check check, PortProbe.Threads threads, PortProbe.Listener listener) {
+                PortCheckScheduler.Check check,
+                PortProbe.Threads threads,
+                PortProbe.Listener listener) {
             if (check.target().host().equals("127.0.0.2")) {
                 listener.ended(TcpProbe.Result.NO_REPLY, null);
             } else if (isStopped) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
-import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
 import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
@@ -48,7 +48,7 @@ import java.util.stream.Stream;
 
 /**
  * One node with its protocol, catalog, history and problems, which runs on the calling thread in
- * virtual time. Its peers are scripted: they announce instances and answer pings. Only the node's
+ * virtual time. Its peers are scripted: they register instances and answer pings. Only the node's
  * own work is counted. It has no sockets and no encryption, whose cost for each packet is constant
  * and would hide growth.
  */
@@ -78,7 +78,7 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
     private final MemberDecoder decoder;
     private final Swim swim;
     private final Queue<Sent> sent = new ArrayDeque<>();
-    private final Queue<PortChecks.InstanceCheck> checks = new ArrayDeque<>();
+    private final Queue<PortCheckScheduler.InstanceCheck> checks = new ArrayDeque<>();
     private final PacketReader reader = new PacketReader(CONFIG.cluster());
     private final PacketWriter writer =
             new PacketWriter(CONFIG.cluster(), WireFormat.MAX_TCP_BYTES);
@@ -223,7 +223,7 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
     private void answerChecks() {
         run(Duration.ofMillis(1));
         for (int left = checks.size(); left > 0; left--) {
-            PortChecks.InstanceCheck check = checks.remove();
+            PortCheckScheduler.InstanceCheck check = checks.remove();
             handle(() -> state.checked(check, TcpProbe.Result.REFUSED, now));
         }
     }
@@ -356,8 +356,8 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
     }
 
     @Override
-    public void start(PortChecks.Check check) {
-        checks.add((PortChecks.InstanceCheck) check);
+    public void start(PortCheckScheduler.Check check) {
+        checks.add((PortCheckScheduler.InstanceCheck) check);
     }
 
     @Override

@@ -11,7 +11,7 @@ import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.node.callbacks.CallbackQueue;
 import io.gossipdiscovery.internal.node.callbacks.SubscriberQueue;
 import io.gossipdiscovery.internal.transport.Await;
-import io.gossipdiscovery.messaging.Answers;
+import io.gossipdiscovery.messaging.QueryResponses;
 import io.gossipdiscovery.messaging.UserEvent;
 
 import org.junit.jupiter.api.Test;
@@ -130,56 +130,57 @@ class MessagingTest {
     }
 
     @Test
-    void aQuestionEndsWithAllAnswers() {
+    void aQueryEndsWithAllResponses() {
         GossipDiscovery[] all = three();
         all[0].register(instance("cart", "1"));
         all[0].awaitVisible(1, LONG).join();
-        all[0].messaging().answer("name", question -> bytes("zero"));
-        all[1].messaging().answer("name", question -> question);
+        all[0].messaging().respond("name", query -> bytes("zero"));
+        all[1].messaging().respond("name", query -> query);
         Queue<String> single = new ConcurrentLinkedQueue<>();
-        Answers answers =
+        QueryResponses responses =
                 all[1].messaging()
-                        .ask(
+                        .query(
                                 "name",
                                 bytes("one"),
                                 member -> true,
-                                (member, answer) -> single.add(text(answer)),
+                                (member, response) -> single.add(text(response)),
                                 LONG)
                         .join();
-        assertThat(answers.missing()).isEmpty();
-        assertThat(answers.answers()).hasSize(2);
-        assertThat(answers.answers().get(all[0].self())).isEqualTo(bytes("zero"));
-        assertThat(answers.answers().get(all[1].self())).isEqualTo(bytes("one"));
+        assertThat(responses.missing()).isEmpty();
+        assertThat(responses.responses()).hasSize(2);
+        assertThat(responses.responses().get(all[0].self())).isEqualTo(bytes("zero"));
+        assertThat(responses.responses().get(all[1].self())).isEqualTo(bytes("one"));
         Await.until("both were passed on", () -> single.size() == 2);
 
-        Answers carts =
+        QueryResponses carts =
                 all[2].messaging()
-                        .ask(
+                        .query(
                                 "name",
                                 NOTHING,
                                 member -> !member.instances().isEmpty(),
-                                (member, answer) -> {},
+                                (member, response) -> {},
                                 LONG)
                         .join();
-        assertThat(carts.answers()).containsOnlyKeys(all[0].self());
+        assertThat(carts.responses()).containsOnlyKeys(all[0].self());
     }
 
     @Test
-    void aQuestionNamesMembersThatDoNotAnswer() {
+    void aQueryNamesMembersThatDoNotRespond() {
         GossipDiscovery[] all = three();
         CountDownLatch end = new CountDownLatch(1);
         all[0].messaging()
-                .answer(
+                .respond(
                         "test",
-                        question -> {
+                        query -> {
                             awaitUninterruptibly(end);
                             return NOTHING;
                         });
-        all[1].messaging().answer("test", question -> new byte[Limits.PAYLOAD_BYTES]);
-        Answers answers = all[2].messaging().ask("test", NOTHING, Duration.ofSeconds(3)).join();
+        all[1].messaging().respond("test", query -> new byte[Limits.PAYLOAD_BYTES]);
+        QueryResponses responses =
+                all[2].messaging().query("test", NOTHING, Duration.ofSeconds(3)).join();
         end.countDown();
-        assertThat(answers.answers()).containsOnlyKeys(all[1].self());
-        assertThat(answers.missing()).containsExactly(all[0].self());
+        assertThat(responses.responses()).containsOnlyKeys(all[1].self());
+        assertThat(responses.missing()).containsExactly(all[0].self());
     }
 
     @Test
@@ -188,7 +189,7 @@ class MessagingTest {
         one.close();
         assertThatThrownBy(() -> one.messaging().publish("test", NOTHING))
                 .isInstanceOf(IllegalStateException.class);
-        assertThatThrownBy(() -> one.messaging().ask("test", NOTHING, LONG))
+        assertThatThrownBy(() -> one.messaging().query("test", NOTHING, LONG))
                 .isInstanceOf(IllegalStateException.class);
     }
 

@@ -86,7 +86,7 @@ class MessagingUnderStrainTest {
     }
 
     @Test
-    void aStuckSubscriberDelaysNoWatcherAndNoQuestion() {
+    void aStuckSubscriberDelaysNoWatcherAndNoQuery() {
         one.messaging()
                 .subscribe(
                         "test",
@@ -94,7 +94,7 @@ class MessagingUnderStrainTest {
                             received.incrementAndGet();
                             release.join();
                         });
-        one.messaging().answer("name", question -> question);
+        one.messaging().respond("name", query -> query);
         AtomicReference<Catalog> watched = new AtomicReference<>(CatalogSnapshot.empty());
         one.watch(watched::set);
         one.messaging().publish("test", NOTHING);
@@ -103,20 +103,20 @@ class MessagingUnderStrainTest {
         one.register(Nodes.instance("cart", "1"));
 
         Await.until("the watcher is called", () -> watched.get().services().contains("cart"));
-        assertThat(one.messaging().ask("name", NOTHING, LONG).join().answers()).hasSize(1);
+        assertThat(one.messaging().query("name", NOTHING, LONG).join().responses()).hasSize(1);
     }
 
     @Test
     void aStuckHandlerDelaysNoEventAndNoComparisonOfSettings() {
         countEvents();
         one.messaging()
-                .answer(
+                .respond(
                         "stuck",
-                        question -> {
+                        query -> {
                             release.join();
                             return null;
                         });
-        one.messaging().ask("stuck", NOTHING, LONG);
+        one.messaging().query("stuck", NOTHING, LONG);
 
         one.messaging().publish("test", NOTHING);
 
@@ -126,13 +126,13 @@ class MessagingUnderStrainTest {
 
     @Test
     void answersForAStuckCallbackDoNotPileUp() {
-        one.messaging().answer("name", question -> question);
+        one.messaging().respond("name", query -> query);
 
         assertThatThrownBy(
                         () -> {
                             for (int i = 0; i < 900; i++) {
                                 one.messaging()
-                                        .ask(
+                                        .query(
                                                 "name",
                                                 NOTHING,
                                                 any -> true,
@@ -142,7 +142,7 @@ class MessagingUnderStrainTest {
                             }
                         })
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("questions");
+                .hasMessageContaining("queries");
     }
 
     private void countEvents() {

@@ -12,7 +12,7 @@ import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.MemberDetails;
 import io.gossipdiscovery.internal.report.NodeReport;
-import io.gossipdiscovery.internal.report.Query;
+import io.gossipdiscovery.internal.report.ReadOnlyRequest;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.Frame;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
@@ -61,16 +61,17 @@ class NodeClientTest {
         Nodes.awaitStatus(one, address, MemberStatus.DEAD);
 
         MemberDetails report =
-                reader.query(one.self().address(), new Query.Details(address)).orElseThrow();
+                reader.request(one.self().address(), new ReadOnlyRequest.Details(address))
+                        .orElseThrow();
         assertThat(report.status()).isEqualTo(MemberStatus.DEAD);
         assertThat(report.history()).last().asString().contains("declared dead by this node");
-        assertThat(reader.query(one.self().address(), new Query.Traffic())).hasSize(1);
+        assertThat(reader.request(one.self().address(), new ReadOnlyRequest.Traffic())).hasSize(1);
     }
 
     @Test
     void aNodeDescribesItselfWithoutItsKey() throws IOException {
         Address node = encrypted().self().address();
-        NodeReport report = reader.query(node, new Query.Report());
+        NodeReport report = reader.request(node, new ReadOnlyRequest.Report());
         assertThat(report.settings()).containsEntry("probe.interval", "0.5s");
         assertThat(report.lines()).noneMatch(line -> line.contains(KEY));
     }

@@ -8,8 +8,8 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
-import io.gossipdiscovery.messaging.Answers;
 import io.gossipdiscovery.messaging.EventsLost;
+import io.gossipdiscovery.messaging.QueryResponses;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.NodeId;
 
@@ -42,7 +42,7 @@ class RestartAfterFailureTest {
         node.register(Nodes.instance("cart", "1"));
         Nodes.awaitListed(node, "stock", "1");
         Nodes.awaitListed(peer, "cart", "1");
-        // Questions go to the members, whose list is updated a moment after the catalog.
+        // Queries go to the members, whose list is updated a moment after the catalog.
         Nodes.awaitAllKnown(node, peer);
     }
 
@@ -71,17 +71,17 @@ class RestartAfterFailureTest {
         node.messaging().onEventsLost(here::complete);
         peer.messaging().onEventsLost(there::complete);
         peer.messaging()
-                .answer(
+                .respond(
                         "never",
-                        question -> {
+                        query -> {
                             throw new IllegalStateException("no answer");
                         });
-        CompletableFuture<Answers> open = node.messaging().ask("never", NOTHING, LONG);
+        CompletableFuture<QueryResponses> open = node.messaging().query("never", NOTHING, LONG);
 
         fail();
 
         Await.until("both are told", () -> here.isDone() && there.isDone());
-        Await.until("the question has ended", open::isCancelled);
+        Await.until("the query has ended", open::isCancelled);
     }
 
     @Test
@@ -91,7 +91,7 @@ class RestartAfterFailureTest {
         Await.until("it has tried", () -> refusedBinds.get() > 0);
 
         assertThat(node.diagnostics().failure()).get().asString().contains("OutOfMemoryError");
-        assertThat(node.route("stock").entries()).hasSize(1);
+        assertThat(node.select("stock").entries()).hasSize(1);
         assertThatThrownBy(() -> node.messaging().publish("test", NOTHING))
                 .isInstanceOf(IllegalStateException.class);
         assertThat(node.awaitVisible(1, LONG)).isCompletedExceptionally();

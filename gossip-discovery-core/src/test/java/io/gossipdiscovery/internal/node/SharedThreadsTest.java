@@ -93,13 +93,13 @@ class SharedThreadsTest {
     }
 
     @Test
-    void aBlockedLogStopsNeitherWatchersNorQuestionsNorClosing() {
+    void aBlockedLogStopsNeitherWatchersNorQueriesNorClosing() {
         GossipDiscovery node = nodes.start();
-        node.messaging().answer("echo", question -> question);
+        node.messaging().respond("echo", query -> query);
         node.messaging()
-                .answer(
+                .respond(
                         "fail",
-                        question -> {
+                        query -> {
                             throw new IllegalStateException("This is logged");
                         });
         System.setErr(
@@ -117,8 +117,8 @@ class SharedThreadsTest {
         Await.until("the log is blocked", isBlocked::isDone);
 
         assertThatANewWatcherSeesAChange(node);
-        node.messaging().ask("fail", NOTHING, LONG);
-        assertThat(node.messaging().ask("echo", NOTHING, LONG).join().answers()).hasSize(1);
+        node.messaging().query("fail", NOTHING, LONG);
+        assertThat(node.messaging().query("echo", NOTHING, LONG).join().responses()).hasSize(1);
         assertThat(node.leave(Duration.ZERO)).succeedsWithin(LONG);
     }
 
@@ -152,17 +152,17 @@ class SharedThreadsTest {
     @Test
     void aHandlerThatBlocksDelaysNoOtherHandler() {
         Messaging messaging = nodes.start().messaging();
-        messaging.answer(
+        messaging.respond(
                 "slow",
-                question -> {
+                query -> {
                     block();
-                    return question;
+                    return query;
                 });
-        messaging.answer("echo", question -> question);
-        messaging.ask("slow", NOTHING, LONG);
+        messaging.respond("echo", query -> query);
+        messaging.query("slow", NOTHING, LONG);
         Await.until("the handler blocks", isBlocked::isDone);
 
-        assertThat(messaging.ask("echo", NOTHING, LONG).join().answers()).hasSize(1);
+        assertThat(messaging.query("echo", NOTHING, LONG).join().responses()).hasSize(1);
     }
 
     @Test
@@ -186,9 +186,9 @@ class SharedThreadsTest {
         Messaging messaging = nodes.start().messaging();
 
         assertThatIllegalArgumentException().isThrownBy(() -> messaging.subscribe(null, it -> {}));
-        assertThatIllegalArgumentException().isThrownBy(() -> messaging.answer(" ", it -> it));
+        assertThatIllegalArgumentException().isThrownBy(() -> messaging.respond(" ", it -> it));
         assertThatNullPointerException().isThrownBy(() -> messaging.subscribe("prices", null));
-        assertThatNullPointerException().isThrownBy(() -> messaging.answer("prices", null));
+        assertThatNullPointerException().isThrownBy(() -> messaging.respond("prices", null));
         assertThatNullPointerException().isThrownBy(() -> messaging.onEventsLost(null));
     }
 

@@ -55,13 +55,13 @@ class StrainedJvmTest {
     @Test
     void aNodeWorksAgainAfterTheHeapWasFull() throws Exception {
         RunningNode peer = nodes.start();
-        // Shows that the other node announces its instance, receives packets and learns of changes.
+        // Shows that the other node registers its instance, receives packets and learns of changes.
         peer.messaging()
-                .answer(
+                .respond(
                         "register if you list me",
                         name -> {
                             String id = new String(name, StandardCharsets.UTF_8);
-                            if (!peer.route("strained").entries().isEmpty()) {
+                            if (!peer.select("strained").entries().isEmpty()) {
                                 peer.register(Nodes.instance(id, "1"));
                             }
                             return null;
@@ -252,7 +252,7 @@ class StrainedJvmTest {
                     () -> {
                         try {
                             node.messaging()
-                                    .ask(
+                                    .query(
                                             "register if you list me",
                                             service.getBytes(StandardCharsets.UTF_8),
                                             Duration.ofMillis(200))
@@ -260,7 +260,7 @@ class StrainedJvmTest {
                         } catch (Exception e) {
                             return false; // the node is starting again
                         }
-                        return !node.route(service).entries().isEmpty();
+                        return !node.select(service).entries().isEmpty();
                     },
                     node::members);
         }

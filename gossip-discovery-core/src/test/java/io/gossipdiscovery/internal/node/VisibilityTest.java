@@ -146,8 +146,8 @@ class VisibilityTest {
 
         Await.until(
                 "it drains",
-                () -> one.route("cart").entries().stream().anyMatch(CatalogEntry::isDraining));
-        assertThat(one.route("cart").entries())
+                () -> one.select("cart").entries().stream().anyMatch(CatalogEntry::isDraining));
+        assertThat(one.select("cart").entries())
                 .extracting(it -> it.instance().id())
                 .containsExactly("UP");
     }

@@ -3,7 +3,7 @@ package io.gossipdiscovery.internal.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
-import io.gossipdiscovery.internal.report.EndedInstance.Cause;
+import io.gossipdiscovery.internal.report.TerminatedInstance.Cause;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -26,7 +26,7 @@ class MonitoredInstanceTest {
     private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
 
     private final List<Member> members = new ArrayList<>();
-    private final List<EndedInstance> ended = new ArrayList<>();
+    private final List<TerminatedInstance> ended = new ArrayList<>();
 
     @Test
     void onlyACrashLeavesAnInstanceInTheList() {
@@ -116,7 +116,7 @@ class MonitoredInstanceTest {
 
     private void ends(Instance instance, Cause cause, int minutesAgo) {
         Instant at = NOW.minusSeconds(60L * minutesAgo);
-        ended.add(new EndedInstance(nextNode(), instance, cause, at, null));
+        ended.add(new TerminatedInstance(nextNode(), instance, cause, at, null));
     }
 
     private NodeId nextNode() {

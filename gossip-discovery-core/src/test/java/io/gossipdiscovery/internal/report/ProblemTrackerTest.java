@@ -10,7 +10,7 @@ import static io.gossipdiscovery.model.ProblemKind.SITE_IMPAIRED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Call;
@@ -18,13 +18,13 @@ import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
-import io.gossipdiscovery.internal.catalog.PortChecks.NamedBalancer;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.catalog.Sites;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.HeldInstance;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalInstance;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
@@ -144,7 +144,7 @@ class ProblemTrackerTest {
                                 owner(other, MemberStatus.ALIVE, isFlapping));
                 catalog = new CatalogKeeper().update(both, 0);
                 boolean onlySuspect =
-                        router.route(catalog, "orders").instances().equals(List.of(suspect));
+                        router.select(catalog, "orders").instances().equals(List.of(suspect));
 
                 assertThat(ProblemTracker.snapshot(catalog, both))
                         .as("port %d, flapping %b", port, isFlapping)
@@ -434,8 +434,8 @@ class ProblemTrackerTest {
     }
 
     private Optional<Call<Instance>> pick() {
-        Route route = router.route(catalog, "orders");
-        balancer.update(route.candidates(it -> it), now);
+        Selection selection = router.select(catalog, "orders");
+        balancer.update(selection.candidates(it -> it), now);
         Optional<Instance> picked = balancer.pick(List.of(), now);
         if (picked.isEmpty()) {
             balancer.foundNoInstance(now);
@@ -488,11 +488,11 @@ class ProblemTrackerTest {
             List<Instance> others,
             List<SiteLink> links,
             List<NodeProblem> announced) {
-        List<HeldInstance> held =
+        List<ExternalInstance> external =
                 others.stream()
-                        .map(it -> new HeldInstance(it, Holding.ELSEWHERE, 1, false))
+                        .map(it -> new ExternalInstance(it, ExternalState.ELSEWHERE, 1, false))
                         .toList();
-        var metadata = new NodeMetadata(1, new TreeMap<>(), own, held, links, announced);
+        var metadata = new NodeMetadata(1, new TreeMap<>(), own, external, links, announced);
         set(
                 node,
                 new Member(TestNode.nodeId(node, 1), MemberStatus.ALIVE, 1, Optional.of(metadata)));

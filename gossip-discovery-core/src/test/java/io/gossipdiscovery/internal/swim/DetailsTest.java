@@ -56,14 +56,14 @@ class DetailsTest {
 
     @Test
     void aLargeReplyIsSentInNumberedParts() {
-        byte[] reply = new byte[2 * Message.QueryReply.MAX_BYTES + 1];
+        byte[] reply = new byte[2 * Message.ReadResponse.MAX_BYTES + 1];
         new Random(1).nextBytes(reply);
 
-        List<Message> parts = ask(query -> Optional.of(reply));
+        List<Message> parts = ask(request -> Optional.of(reply));
 
         ByteArrayOutputStream joined = new ByteArrayOutputStream();
         for (int i = 0; i < 3; i++) {
-            Message.QueryReply part = (Message.QueryReply) parts.get(i);
+            Message.ReadResponse part = (Message.ReadResponse) parts.get(i);
             assertThat(part.part()).isEqualTo(i);
             assertThat(part.isLast()).isEqualTo(i == 2);
             joined.writeBytes(part.content());
@@ -73,8 +73,8 @@ class DetailsTest {
     }
 
     @Test
-    void anUnknownQueryIsAnsweredWithAVersionNotice() {
-        assertThat(ask(query -> Optional.empty())).containsExactly(new Message.Unknown());
+    void anUnknownRequestIsAnsweredWithAVersionNotice() {
+        assertThat(ask(request -> Optional.empty())).containsExactly(new Message.Unknown());
     }
 
     private static MemberTraffic report(TestNode node) {
@@ -84,7 +84,7 @@ class DetailsTest {
     private static List<Message> ask(Function<byte[], Optional<byte[]>> responder) {
         TestNode node = TestNode.withMembers(A);
         PacketWriter writer = new PacketWriter(CLUSTER, 1400);
-        writer.begin(CLIENT, WireFormat.ANY_GENERATION, new Message.Query(new byte[] {1}));
+        writer.begin(CLIENT, WireFormat.ANY_GENERATION, new Message.ReadRequest(new byte[] {1}));
         return node
                 .swim
                 .answerReader(node.now, CLIENT.address(), writer.finish(), responder)

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.internal.catalog.records.InstanceCodec;
 import io.gossipdiscovery.internal.catalog.records.TestRecords;
 import io.gossipdiscovery.internal.swim.message.Rumor;
-import io.gossipdiscovery.model.HeldInstance;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalInstance;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 class LaterFieldsTest {
     private static final NodeId OWNER = nodeId(2, 1);
     private static final Instance OWN = Instance.of("shop", "shop-1", "10.9.0.1", 80);
-    private static final Instance HELD = Instance.of("db", "db-1", "10.9.0.2", 5432);
+    private static final Instance EXTERNAL = Instance.of("db", "db-1", "10.9.0.2", 5432);
     private static final Instance IMPORTED =
             Instance.of("orders", "orders-1", "10.8.0.1", 80)
                     .withRemote(new Instance.Remote("us", true, true, 0));
@@ -44,7 +44,7 @@ class LaterFieldsTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void anOlderNodeSkipsNewFieldsInOwnHeldAndImportedInstances(long seed) {
+    void anOlderNodeSkipsNewFieldsInOwnExternalAndImportedInstances(long seed) {
         Random random = new Random(seed);
         Rumor.Metadata first = metadata(1, fields(random), 0);
         Rumor.Metadata second = metadata(2, fields(random), 0);
@@ -80,10 +80,10 @@ class LaterFieldsTest {
         Member member = node.member(OWNER);
         assertThat(member.metadata().orElseThrow().version()).isEqualTo(version);
         assertThat(member.instances()).containsExactly(OWN);
-        assertThat(member.held())
+        assertThat(member.externalInstances())
                 .containsExactly(
-                        new HeldInstance(HELD, Holding.ELSEWHERE, 7, false),
-                        new HeldInstance(IMPORTED, Holding.ELSEWHERE, 7, false));
+                        new ExternalInstance(EXTERNAL, ExternalState.ELSEWHERE, 7, false),
+                        new ExternalInstance(IMPORTED, ExternalState.ELSEWHERE, 7, false));
         assertThat(member.links()).containsExactly(LINK);
         assertThat(node.rejections).isEmpty();
     }
@@ -100,8 +100,8 @@ class LaterFieldsTest {
                 join(
                         new byte[] {1, 1}, // the wire versions
                         join(new byte[] {1}, instance(OWN, later)),
-                        join(new byte[] {2}, held(HELD, later)),
-                        join(new byte[] {32 + 2}, held(IMPORTED, later)),
+                        join(new byte[] {2}, external(EXTERNAL, later)),
+                        join(new byte[] {32 + 2}, external(IMPORTED, later)),
                         join(new byte[] {3}, group(link, later)),
                         // Two records of a later kind make the metadata large enough for deltas.
                         join(new byte[] {9}, group(new byte[127])),
@@ -109,9 +109,9 @@ class LaterFieldsTest {
         return new Rumor.Metadata(OWNER, version, content);
     }
 
-    private static byte[] held(Instance instance, byte[] later) {
-        byte[] elsewhereWithClaim7 = {1, 7, 0};
-        return group(instance(instance, later), elsewhereWithClaim7, later);
+    private static byte[] external(Instance instance, byte[] later) {
+        byte[] elsewhereWithVersion7 = {1, 7, 0};
+        return group(instance(instance, later), elsewhereWithVersion7, later);
     }
 
     private static byte[] instance(Instance instance, byte[] later) {

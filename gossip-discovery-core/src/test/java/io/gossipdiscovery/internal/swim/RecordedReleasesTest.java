@@ -12,8 +12,8 @@ import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.HeldInstance;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalInstance;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
@@ -64,10 +64,11 @@ class RecordedReleasesTest {
                     .withSecure(true)
                     .withVersion("2.4.0")
                     .withMetadata(Map.of("zone", "zürich-a"));
-    private static final Instance HELD =
+    private static final Instance EXTERNAL =
             Instance.of("billing", "billing-1", "billing.example.com", 8080)
                     .withStatus(InstanceStatus.DRAINING);
-    private static final Instance WITHDRAWN = Instance.of("billing", "billing-2", "10.0.1.2", 8080);
+    private static final Instance DEREGISTERED =
+            Instance.of("billing", "billing-2", "10.0.1.2", 8080);
     private static final Instance IMPORTED =
             Instance.of("orders", "ingress", "west.example.com", 443)
                     .withRemote(new Instance.Remote("west", true, true, 4, 50));
@@ -105,9 +106,9 @@ class RecordedReleasesTest {
         List<Member> members = alone.members(RECEIVER);
         Catalog catalog = new CatalogKeeper().update(members, 0);
         assertThat(catalog.all("orders")).map(CatalogEntry::instance).containsExactly(OWN);
-        assertThat(catalog.all("billing")).map(CatalogEntry::instance).containsExactly(HELD);
-        assertThat(catalog.all("billing").get(0).hold())
-                .contains(new CatalogEntry.Hold(Holding.OVERDUE, 7));
+        assertThat(catalog.all("billing")).map(CatalogEntry::instance).containsExactly(EXTERNAL);
+        assertThat(catalog.all("billing").get(0).external())
+                .contains(new CatalogEntry.External(ExternalState.OVERDUE, 7));
         assertThat(catalog.remote("orders")).map(CatalogEntry::instance).containsExactly(IMPORTED);
         assertThat(members).flatMap(Member::links).containsExactly(LINK);
         assertThat(members)
@@ -168,14 +169,15 @@ class RecordedReleasesTest {
                 });
         Swim bridge = cluster.node(BRIDGE);
 
-        announce(cluster, new HeldInstance(WITHDRAWN, Holding.ELSEWHERE, 1, false));
+        announce(cluster, new ExternalInstance(DEREGISTERED, ExternalState.ELSEWHERE, 1, false));
         cluster.run(5);
         cluster.start(RECEIVER, BRIDGE);
         cluster.run(3);
-        HeldInstance withdrawal = new HeldInstance(WITHDRAWN, Holding.ELSEWHERE, 2, true);
-        announce(cluster, withdrawal);
+        ExternalInstance tombstone =
+                new ExternalInstance(DEREGISTERED, ExternalState.ELSEWHERE, 2, true);
+        announce(cluster, tombstone);
         cluster.run(1);
-        announce(cluster, withdrawal, new NodeProblem(ProblemKind.BRIDGE_OPEN, "port 8761"));
+        announce(cluster, tombstone, new NodeProblem(ProblemKind.BRIDGE_OPEN, "port 8761"));
         bridge.publish(cluster.nowNanos(), "prices", new byte[] {42});
         cluster.crash(CRASHING);
         cluster.run(10);
@@ -185,17 +187,17 @@ class RecordedReleasesTest {
     }
 
     private static void announce(
-            TestCluster cluster, HeldInstance changing, NodeProblem... problems) {
-        List<HeldInstance> held =
+            TestCluster cluster, ExternalInstance changing, NodeProblem... problems) {
+        List<ExternalInstance> external =
                 List.of(
-                        new HeldInstance(HELD, Holding.OVERDUE, 7, false),
+                        new ExternalInstance(EXTERNAL, ExternalState.OVERDUE, 7, false),
                         changing,
-                        new HeldInstance(IMPORTED, Holding.ELSEWHERE, 1, false));
+                        new ExternalInstance(IMPORTED, ExternalState.ELSEWHERE, 1, false));
         RecordEncoder encoder = new RecordEncoder(new TreeMap<>());
         cluster.node(BRIDGE)
                 .setRecords(
                         cluster.nowNanos(),
-                        encoder.encode(List.of(OWN), held, List.of(LINK), List.of(problems)));
+                        encoder.encode(List.of(OWN), external, List.of(LINK), List.of(problems)));
     }
 
     private static String line(

@@ -23,7 +23,7 @@ import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
@@ -60,8 +60,8 @@ public final class TestNode implements Outbox, MemberListener {
     public final List<DropReason> rejections = new ArrayList<>();
     public final List<Member> changes = new ArrayList<>();
     public final List<Integer> healthScores = new ArrayList<>();
-    public final List<Long> questions = new ArrayList<>();
-    public final List<String> answers = new ArrayList<>();
+    public final List<Long> queries = new ArrayList<>();
+    public final List<String> responses = new ArrayList<>();
     public final Map<Long, Visibility> endedWaits = new TreeMap<>();
     public final List<Long> events = new ArrayList<>();
     public final List<EventsLost> losses = new ArrayList<>();
@@ -176,7 +176,7 @@ public final class TestNode implements Outbox, MemberListener {
     }
 
     /**
-     * Lets time pass, and answers each UDP ping to a known member and the ping of each lifeline.
+     * Lets time pass, and responses each UDP ping to a known member and the ping of each lifeline.
      * Returns what the node sent.
      */
     public List<Sent> runWithReplies(long millis) {
@@ -213,8 +213,8 @@ public final class TestNode implements Outbox, MemberListener {
     }
 
     public void setInstances(
-            List<Instance> instances, List<HeldInstance> held, List<SiteLink> links) {
-        swim.setRecords(now, encoder.encode(instances, held, links, List.of()));
+            List<Instance> instances, List<ExternalInstance> external, List<SiteLink> links) {
+        swim.setRecords(now, encoder.encode(instances, external, links, List.of()));
     }
 
     public Member member(NodeId node) {
@@ -303,18 +303,18 @@ public final class TestNode implements Outbox, MemberListener {
     }
 
     @Override
-    public void questionReceived(NodeId asker, Message.Question question) {
-        questions.add(question.sequence());
+    public void queryReceived(NodeId asker, Message.Query query) {
+        queries.add(query.sequence());
     }
 
     @Override
-    public void answerReceived(long sequence, NodeId member, byte[] payload) {
-        answers.add(member + " " + Arrays.toString(payload));
+    public void responseReceived(long sequence, NodeId member, byte[] payload) {
+        responses.add(member + " " + Arrays.toString(payload));
     }
 
     @Override
-    public void questionEnded(long sequence, List<NodeId> missing) {
-        answers.add("missing " + missing);
+    public void queryEnded(long sequence, List<NodeId> missing) {
+        responses.add("missing " + missing);
     }
 
     @Override

@@ -80,17 +80,18 @@ class HostileConnectionsTest {
         assertThat(node.rejections).containsExactly(DropReason.TRUNCATED);
     }
 
-    /** A stranger gets an answer if he has recorded a query. */
+    /** A stranger gets an answer if he has recorded a request. */
     @Test
     void unreadAnswersKeepNobodyOut() throws IOException {
         RecordingEnd node =
                 end(new TcpLimits(Duration.ofHours(1), Duration.ofHours(1), 2, 64, 2, 2));
         node.viewPackets = 60; // more than the socket buffers hold
-        byte[] query = Frame.QUERY.wrap(ByteBuffer.allocate(WireFormat.MAX_TCP_BYTES)).array();
+        byte[] request =
+                Frame.READ_ONLY.wrap(ByteBuffer.allocate(WireFormat.MAX_TCP_BYTES)).array();
         Socket first = connect(node);
-        first.getOutputStream().write(query);
+        first.getOutputStream().write(request);
         Await.until("the first is answered", () -> node.count("tcp.received") == 1);
-        connect(node).getOutputStream().write(query);
+        connect(node).getOutputStream().write(request);
         Await.until("the second is answered", () -> node.count("tcp.received") == 2);
 
         connect(node).getOutputStream().write(LARGE);

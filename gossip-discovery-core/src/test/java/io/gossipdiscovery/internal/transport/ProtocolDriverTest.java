@@ -231,7 +231,7 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, MemberListener, Outbox
     }
 
     @Override
-    public Optional<byte[]> queryReceived(Swim swim, byte[] query) {
+    public Optional<byte[]> readOnlyRequestReceived(Swim swim, byte[] request) {
         return Optional.empty();
     }
 

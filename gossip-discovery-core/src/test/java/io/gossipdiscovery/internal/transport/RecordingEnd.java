@@ -96,7 +96,7 @@ final class RecordingEnd implements TransportListener {
     }
 
     @Override
-    public List<ByteBuffer> queryReceived(Address from, ByteBuffer request) {
+    public List<ByteBuffer> readOnlyRequestReceived(Address from, ByteBuffer request) {
         return Collections.nCopies(viewPackets, request);
     }
 

@@ -162,7 +162,7 @@ class TransportTest {
         RecordingEnd one = end(limit);
         one.viewPackets = 100; // more than the socket buffers hold
         int length = WireFormat.MAX_TCP_BYTES;
-        ByteBuffer request = Frame.QUERY.wrap(ByteBuffer.allocate(length));
+        ByteBuffer request = Frame.READ_ONLY.wrap(ByteBuffer.allocate(length));
         Socket guest = guest(one);
         guest.getOutputStream().write(request.array());
         Await.until("the request arrives", () -> one.count("tcp.received") == 1);
@@ -184,7 +184,7 @@ class TransportTest {
         one.viewPackets = 100;
         ByteBuffer packet = ByteBuffer.wrap(random(WireFormat.MAX_TCP_BYTES));
         Socket guest = guest(one);
-        guest.getOutputStream().write(Frame.QUERY.wrap(packet).array());
+        guest.getOutputStream().write(Frame.READ_ONLY.wrap(packet).array());
         byte[] part = Frame.PACKET.wrap(packet).array();
         for (int i = 0; i < 100; i++) {
             assertThat(guest.getInputStream().readNBytes(part.length)).isEqualTo(part);

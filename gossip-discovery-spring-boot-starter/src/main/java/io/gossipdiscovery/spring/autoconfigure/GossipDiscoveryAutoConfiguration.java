@@ -10,22 +10,22 @@ import io.gossipdiscovery.spring.internal.discovery.MissingModuleCheck;
 import io.gossipdiscovery.spring.internal.monitoring.NodeMonitoredInstances;
 import io.gossipdiscovery.spring.internal.network.LoopbackWarning;
 import io.gossipdiscovery.spring.internal.node.ConfigMapping;
+import io.gossipdiscovery.spring.internal.node.NodeConfigFactory;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-import io.gossipdiscovery.spring.internal.node.NodeSettings;
 import io.gossipdiscovery.spring.internal.node.NodeStarter;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
+import io.gossipdiscovery.spring.internal.properties.BridgePorts;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.OldRegistryOptOutCheck;
+import io.gossipdiscovery.spring.internal.properties.TestIsolation;
+import io.gossipdiscovery.spring.internal.properties.UnknownPropertiesCheck;
 import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.internal.registration.OwnInstance;
-import io.gossipdiscovery.spring.internal.registration.SettingsRefresh;
+import io.gossipdiscovery.spring.internal.registration.PropertiesRefreshListener;
 import io.gossipdiscovery.spring.internal.registration.ShutdownDrain;
 import io.gossipdiscovery.spring.internal.registration.StatusFileCheck;
 import io.gossipdiscovery.spring.internal.registration.UnlistedWarning;
-import io.gossipdiscovery.spring.internal.settings.BridgePorts;
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
-import io.gossipdiscovery.spring.internal.settings.OldRegistryOptOutCheck;
-import io.gossipdiscovery.spring.internal.settings.SettingsCheck;
-import io.gossipdiscovery.spring.internal.settings.TestIsolation;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.gossipdiscovery.spring.registration.RegistrationCustomizer;
 import io.gossipdiscovery.spring.spi.MonitoredInstances;
@@ -83,21 +83,22 @@ public final class GossipDiscoveryAutoConfiguration {
         return beans -> TestIsolation.isolateIfInTest(environment);
     }
 
-    @Bean("gossip.nodeSettings")
+    @Bean("gossip.nodeConfigFactory")
     @ConditionalOnMissingBean
-    NodeSettings gossipNodeSettings(
+    NodeConfigFactory gossipNodeConfigFactory(
             Environment environment, ObjectProvider<InetUtilsProperties> inetUtils) {
-        return new NodeSettings(environment, inetUtils.getIfAvailable(InetUtilsProperties::new));
+        return new NodeConfigFactory(
+                environment, inetUtils.getIfAvailable(InetUtilsProperties::new));
     }
 
     @Bean("gossip.config")
     @ConditionalOnMissingBean
     NodeConfig gossipConfig(
             GossipDiscoveryProperties properties,
-            NodeSettings settings,
+            NodeConfigFactory settings,
             Environment environment,
-            ObjectProvider<SettingsCheck> check) {
-        check.ifAvailable(SettingsCheck::run);
+            ObjectProvider<UnknownPropertiesCheck> check) {
+        check.ifAvailable(UnknownPropertiesCheck::run);
         LoopbackWarning.check(properties, environment);
         BridgePorts.requireExtension(environment);
         return settings.first(properties);
@@ -107,7 +108,7 @@ public final class GossipDiscoveryAutoConfiguration {
     @ConditionalOnMissingBean
     NodeLifecycle gossipNode(
             NodeConfig config,
-            NodeSettings settings,
+            NodeConfigFactory settings,
             GossipDiscoveryProperties properties,
             ObjectProvider<NodeStarter> starters,
             ObjectProvider<SeedSource> seeds,
@@ -179,7 +180,7 @@ public final class GossipDiscoveryAutoConfiguration {
         }
         Environment environment = context.getEnvironment();
         OldRegistryOptOutCheck.REGISTRATION.check(environment, node.config().bind());
-        OldRegistryOptOutCheck.HOLD.check(environment, node.config().bind());
+        OldRegistryOptOutCheck.INITIAL_STATUS.check(environment, node.config().bind());
         return own.createRegistration(properties);
     }
 
@@ -300,11 +301,11 @@ public final class GossipDiscoveryAutoConfiguration {
     @ConditionalOnClass(
             name = "org.springframework.cloud.context.environment.EnvironmentChangeEvent")
     static class RefreshConfiguration {
-        @Bean("gossip.settingsRefresh")
+        @Bean("gossip.propertiesRefreshListener")
         @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-        SettingsRefresh gossipSettingsRefresh(
+        PropertiesRefreshListener gossipPropertiesRefreshListener(
                 ObjectProvider<GossipAutoServiceRegistration> registration) {
-            return new SettingsRefresh(registration.getIfAvailable());
+            return new PropertiesRefreshListener(registration.getIfAvailable());
         }
     }
 }

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.events.GossipEvents;
-import io.gossipdiscovery.spring.events.QuestionHandler;
+import io.gossipdiscovery.spring.events.QueryHandler;
 import io.gossipdiscovery.spring.internal.events.JsonEvents;
 import io.gossipdiscovery.spring.internal.events.NodeSubscriptions;
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -34,7 +34,7 @@ public final class GossipEventsAutoConfiguration {
             GossipNode node,
             ApplicationEventPublisher listeners,
             GossipDiscoveryProperties properties,
-            ObjectProvider<QuestionHandler<?>> handlers) {
+            ObjectProvider<QueryHandler<?>> handlers) {
         return new JsonEvents(
                 node,
                 listeners,

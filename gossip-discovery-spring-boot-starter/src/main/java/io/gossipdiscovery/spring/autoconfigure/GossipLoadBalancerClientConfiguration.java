@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.autoconfigure;
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
-import io.gossipdiscovery.spring.internal.loadbalancer.CallLog;
+import io.gossipdiscovery.spring.internal.loadbalancer.BalancerNodeAdapter;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallReporter;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
@@ -13,7 +13,7 @@ import io.gossipdiscovery.spring.internal.loadbalancer.LoadBalancerPostProcessor
 import io.gossipdiscovery.spring.internal.monitoring.CallRecorder;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -101,7 +101,7 @@ public final class GossipLoadBalancerClientConfiguration {
             LoadBalancerClientFactory loadBalancers) {
         return new CallReporter(
                 balancer,
-                new CallLog(node, balancer, check),
+                new BalancerNodeAdapter(node, balancer, check),
                 connectRetry.getIfAvailable(),
                 loadBalancers);
     }

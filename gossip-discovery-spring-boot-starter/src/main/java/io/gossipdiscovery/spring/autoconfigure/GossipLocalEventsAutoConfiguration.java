@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.events.GossipEvents;
-import io.gossipdiscovery.spring.events.QuestionHandler;
+import io.gossipdiscovery.spring.events.QueryHandler;
 import io.gossipdiscovery.spring.internal.events.LocalEvents;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -23,7 +23,7 @@ public final class GossipLocalEventsAutoConfiguration {
     @Bean("gossip.events")
     @ConditionalOnMissingBean
     GossipEvents gossipEvents(
-            ApplicationEventPublisher listeners, ObjectProvider<QuestionHandler<?>> handlers) {
+            ApplicationEventPublisher listeners, ObjectProvider<QueryHandler<?>> handlers) {
         return new LocalEvents(listeners, () -> handlers.orderedStream().iterator());
     }
 }

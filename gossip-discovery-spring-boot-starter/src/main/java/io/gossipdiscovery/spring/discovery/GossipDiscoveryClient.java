@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 
 /**
  * Looks up service instances in the node's catalog, and returns those that are on the {@linkplain
- * io.gossipdiscovery.catalog.Route route} of the service.
+ * io.gossipdiscovery.catalog.Selection selection} of the service.
  *
  * <p>The result does not depend on the outcome of this application's calls, because gateway routes
  * and Spring Boot Admin also use it. It therefore includes instances that the load balancer skips,
@@ -82,7 +82,7 @@ public class GossipDiscoveryClient implements DiscoveryClient {
     @Override
     public List<ServiceInstance> getInstances(String serviceId) {
         return new LazyCopyList<>(
-                instances.of(serviceId, listing.route(node.awaitCatalog(serviceId), serviceId)));
+                instances.of(serviceId, listing.select(node.awaitCatalog(serviceId), serviceId)));
     }
 
     /** Returns the sorted names of the services that have live, dead or remote instances. */

@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * Adapts an {@link Instance} to Spring Cloud's {@link ServiceInstance}.
  *
  * <p>Thread-safe. As with other registries, the application may add entries to the metadata. They
- * stay in this object, and are not announced. Equality ignores them and the status, because load
+ * stay in this object, and are not registered. Equality ignores them and the status, because load
  * balancers use instances as map keys.
  *
  * @since 0.1.0
@@ -42,7 +42,7 @@ public final class GossipServiceInstance implements ServiceInstance {
     private final String instanceId;
     private final String host;
     private final URI uri;
-    private final Map<String, String> announced;
+    private final Map<String, String> registered;
     private final Map<String, String> metadata;
 
     /** Wraps an instance, keeping its service name and id unchanged. */
@@ -68,8 +68,8 @@ public final class GossipServiceInstance implements ServiceInstance {
         this.instanceId = view.id();
         this.host =
                 instance.host().indexOf(':') >= 0 ? "[" + instance.host() + "]" : instance.host();
-        this.announced = view.metadata();
-        this.metadata = new ConcurrentSkipListMap<>(SpringMetadata.harmless(announced));
+        this.registered = view.metadata();
+        this.metadata = new ConcurrentSkipListMap<>(SpringMetadata.harmless(registered));
         if (!instance.version().isEmpty()) {
             metadata.putIfAbsent(VERSION, instance.version());
         }
@@ -78,7 +78,7 @@ public final class GossipServiceInstance implements ServiceInstance {
         this.uri = URI.create(scheme + "://" + host + port);
     }
 
-    /** Returns the instance as its node has announced it. */
+    /** Returns the instance as its node has registered it. */
     public Instance instance() {
         return instance;
     }
@@ -140,7 +140,7 @@ public final class GossipServiceInstance implements ServiceInstance {
                         && instanceId.equals(that.instanceId)
                         && uri.equals(that.uri)
                         && instance.version().equals(that.instance.version())
-                        && announced.equals(that.announced);
+                        && registered.equals(that.registered);
     }
 
     @Override
@@ -157,8 +157,8 @@ public final class GossipServiceInstance implements ServiceInstance {
      * Returns the URI scheme, ensuring that metadata cannot downgrade a secure instance to plain
      * text.
      */
-    private static String scheme(String announced, boolean isSecure) {
-        boolean isPlain = announced.equalsIgnoreCase("http") || announced.equalsIgnoreCase("ws");
-        return isSecure && isPlain ? announced.toLowerCase(Locale.ROOT) + "s" : announced;
+    private static String scheme(String registered, boolean isSecure) {
+        boolean isPlain = registered.equalsIgnoreCase("http") || registered.equalsIgnoreCase("ws");
+        return isSecure && isPlain ? registered.toLowerCase(Locale.ROOT) + "s" : registered;
     }
 }

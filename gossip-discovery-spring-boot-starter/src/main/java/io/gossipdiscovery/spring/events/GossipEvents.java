@@ -10,17 +10,17 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sends events and questions to all applications of the cluster, this one included.
+ * Sends events and queries to all applications of the cluster, this one included.
  *
  * <p>{@code @EventListener} methods receive the events, and {@link EventsLost} if some may be
- * missing. They run sequentially on a dedicated thread. {@link QuestionHandler} beans answer the
- * questions.
+ * missing. They run sequentially on a dedicated thread. {@link QueryHandler} beans respond to the
+ * queries.
  *
  * <p>Payloads are serialized as JSON, without the application's Jackson settings. Incoming events
- * and questions are deserialized only to types listed in {@code gossip.discovery.event-types} or
+ * and queries are deserialized only to types listed in {@code gossip.discovery.event-types} or
  * declared by a handler.
  *
- * <p>If discovery is switched off, events and questions reach only this application, on the calling
+ * <p>If discovery is switched off, events and queries reach only this application, on the calling
  * thread.
  *
  * <p>Thread-safe. Only this library implements this interface.
@@ -40,25 +40,25 @@ public interface GossipEvents {
     void publish(Object event);
 
     /**
-     * Sends a request to all applications in the cluster and collects their answers. The future
-     * completes when all have answered, or after the timeout, on a thread of the node.
+     * Sends a request to all applications in the cluster and collects their responses. The future
+     * completes when all have responded, or after the timeout, on a thread of the node.
      *
-     * @param question the request, which is sent as JSON to the {@link QuestionHandler} for its
-     *     class
-     * @param answer type of the answers
-     * @throws IllegalArgumentException if the question is too large
-     * @throws IllegalStateException if too many questions are open, or the node is not running
+     * @param query the request, which is sent as JSON to the {@link QueryHandler} for its class
+     * @param response type of the responses
+     * @throws IllegalArgumentException if the query is too large
+     * @throws IllegalStateException if too many queries are open, or the node is not running
      */
-    <T> CompletableFuture<Replies<T>> ask(Object question, Class<T> answer, Duration timeout);
+    <T> CompletableFuture<Responses<T>> query(Object query, Class<T> response, Duration timeout);
 
     /**
-     * The answers that {@link GossipEvents#ask} has collected from the applications of the cluster.
+     * The responses that {@link GossipEvents#query} has collected from the applications of the
+     * cluster.
      *
-     * @param answers the answer of each node that replied
-     * @param missing members that did not answer in time, whose handler failed, or whose answer is
-     *     not of the expected type
-     * @param <T> type of the answers
+     * @param responses the response of each node that replied
+     * @param missing members that did not respond in time, whose handler failed, or whose response
+     *     is not of the expected type
+     * @param <T> type of the responses
      */
     @UnstableApi
-    record Replies<T>(Map<NodeId, T> answers, List<NodeId> missing) {}
+    record Responses<T>(Map<NodeId, T> responses, List<NodeId> missing) {}
 }

@@ -1,5 +1,5 @@
 /**
- * Events and questions between Spring applications. List the class of each event in {@code
+ * Events and queries between Spring applications. List the class of each event in {@code
  * gossip.discovery.event-types}, and receive it with an event listener.
  *
  * <pre>{@code

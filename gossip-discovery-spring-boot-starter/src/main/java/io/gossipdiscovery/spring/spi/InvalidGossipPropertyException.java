@@ -6,7 +6,7 @@ import java.io.Serial;
 import java.util.function.Supplier;
 
 /**
- * Reports an invalid setting. If it stops the start of an application, Spring Boot shows the
+ * Reports an invalid property. If it stops the start of an application, Spring Boot shows the
  * property, the problem and the fix instead of a stack trace.
  *
  * @since 0.1.0

@@ -21,9 +21,9 @@ public interface MonitoredInstances {
     /**
      * An instance that should be checked.
      *
-     * @param instance the instance as it was last announced
+     * @param instance the instance as it was last registered
      * @param status {@code DEAD} after a crash, {@code SUSPECT} while its node does not reply, and
-     *     otherwise the name of the announced status
+     *     otherwise the name of the reported status
      * @param hasCrashed whether the instance has ended without an orderly stop
      */
     @UnstableApi

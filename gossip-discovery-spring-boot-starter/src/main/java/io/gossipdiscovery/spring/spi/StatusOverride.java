@@ -13,7 +13,7 @@ import io.gossipdiscovery.model.InstanceStatus;
 @UnstableApi
 public interface StatusOverride {
 
-    /** Announces the given status, regardless of the application's readiness and health. */
+    /** Publishes the given status, regardless of the application's readiness and health. */
     void overrideStatus(InstanceStatus status);
 
     /** Lets readiness and health decide the status again. */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ExplanationDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;

@@ -15,10 +15,10 @@ import io.gossipdiscovery.spring.internal.discovery.ChangePublisher;
 import io.gossipdiscovery.spring.internal.events.LocalEvents;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.UnknownPropertiesCheck;
 import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
-import io.gossipdiscovery.spring.internal.settings.SettingsCheck;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
@@ -55,7 +55,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Which beans exist for which settings and libraries. */
+/** Which beans exist for which properties and libraries. */
 class ConditionsTest {
     private static final List<String> ORIGINS =
             List.of(
@@ -139,7 +139,7 @@ class ConditionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"gossip.discovery.enabled", "spring.cloud.discovery.enabled"})
-    void eachMainSwitchLeavesOnlyLocalEventsAndTheChecksOfKeysAndSettings(String property) {
+    void eachMainSwitchLeavesOnlyLocalEventsAndTheChecksOfKeysAndProperties(String property) {
         web.withPropertyValues(property + "=false")
                 .run(
                         context -> {
@@ -153,8 +153,8 @@ class ConditionsTest {
                                             GossipLocalEventsAutoConfiguration.class,
                                             KeySanitizer.class,
                                             GossipKeySanitizerAutoConfiguration.class,
-                                            SettingsCheck.class,
-                                            GossipSettingsCheckAutoConfiguration.class);
+                                            UnknownPropertiesCheck.class,
+                                            GossipPropertiesCheckAutoConfiguration.class);
                         });
     }
 
@@ -257,7 +257,7 @@ class ConditionsTest {
     }
 
     @Test
-    void theOrderAmongDiscoveryClientsIsASetting() {
+    void theOrderAmongDiscoveryClientsIsAProperty() {
         plain.withPropertyValues("gossip.discovery.order=-5")
                 .run(
                         context -> {

@@ -28,7 +28,7 @@ class LazyInitializationTest {
                     "gossipDiscoveryClient",
                     "gossipHealthIndicator",
                     "gossip.endpoint",
-                    "gossip.settingsRefresh",
+                    "gossip.propertiesRefreshListener",
                     "gossipReactiveDiscoveryClient",
                     "gossip.retryingFeignCapability",
                     "gossip.webFluxGatewayFilter",

@@ -31,10 +31,10 @@ class GossipServiceInstanceTest {
 
     @Test
     void anInstanceWithMetadataThatHarmsSpringIsCalledWithoutIt() {
-        Instance announced =
+        Instance registered =
                 CART.withMetadata(Map.of("cors", "*", "weight", "2000000000", "zone", "a"));
 
-        assertThat(new GossipServiceInstance(announced).getMetadata())
+        assertThat(new GossipServiceInstance(registered).getMetadata())
                 .isEqualTo(Map.of("weight", "10000", "zone", "a"));
     }
 

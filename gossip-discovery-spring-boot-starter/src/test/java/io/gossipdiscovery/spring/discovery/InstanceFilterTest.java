@@ -43,7 +43,7 @@ class InstanceFilterTest {
                 applications.start(
                         "shop", new Class<?>[] {Applications.WebApplication.class, Gold.class});
         GossipNode node = shop.getBean(GossipNode.class);
-        await().atMost(LIMIT).until(() -> node.discovery().route("stock").entries().size() == 2);
+        await().atMost(LIMIT).until(() -> node.discovery().select("stock").entries().size() == 2);
 
         assertThat(shop.getBean(DiscoveryClient.class).getInstances("stock"))
                 .extracting(ServiceInstance::getInstanceId)

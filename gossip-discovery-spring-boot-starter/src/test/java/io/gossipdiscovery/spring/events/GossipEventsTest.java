@@ -76,7 +76,7 @@ class GossipEventsTest {
     }
 
     @Test
-    void onlyTypesInTheSettingsCanBePublished() {
+    void onlyTypesInThePropertiesCanBePublished() {
         GossipEvents events = cart.getBean(GossipEvents.class);
 
         assertThatThrownBy(() -> events.publish("text"))
@@ -85,24 +85,25 @@ class GossipEventsTest {
     }
 
     @Test
-    void allApplicationsAnswerAQuestion() {
-        GossipEvents.Replies<String> replies =
+    void allApplicationsRespondToAQuery() {
+        GossipEvents.Responses<String> responses =
                 cart.getBean(GossipEvents.class)
-                        .ask(new NameOf("shop"), String.class, LIMIT)
+                        .query(new NameOf("shop"), String.class, LIMIT)
                         .join();
 
-        assertThat(replies.answers().values()).containsExactlyInAnyOrder("shop cart", "shop stock");
-        assertThat(replies.missing()).isEmpty();
+        assertThat(responses.responses().values())
+                .containsExactlyInAnyOrder("shop cart", "shop stock");
+        assertThat(responses.missing()).isEmpty();
     }
 
     @Test
     void anAnswerOfAnotherTypeCountsAsMissing() {
-        GossipEvents.Replies<Integer> replies =
+        GossipEvents.Responses<Integer> responses =
                 cart.getBean(GossipEvents.class)
-                        .ask(new NameOf("shop"), Integer.class, LIMIT)
+                        .query(new NameOf("shop"), Integer.class, LIMIT)
                         .join();
 
-        assertThat(replies.missing()).hasSize(2);
+        assertThat(responses.missing()).hasSize(2);
     }
 
     @Test
@@ -172,9 +173,9 @@ class GossipEventsTest {
 
         /** A handler may depend on a bean that publishes events. */
         @Bean
-        QuestionHandler<NameOf> name(
+        QueryHandler<NameOf> name(
                 @Value("${spring.application.name}") String name, GossipEvents unused) {
-            return new QuestionHandler<>(NameOf.class, asked -> asked.namePrefix() + " " + name);
+            return new QueryHandler<>(NameOf.class, asked -> asked.namePrefix() + " " + name);
         }
     }
 

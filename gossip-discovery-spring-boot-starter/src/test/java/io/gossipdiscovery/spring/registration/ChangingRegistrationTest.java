@@ -30,7 +30,7 @@ import org.springframework.web.client.RestClient;
 import java.util.Map;
 import java.util.Set;
 
-/** What an application announces follows its code, its settings and its servers. */
+/** What an application registers follows its code, its properties and its servers. */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
 class ChangingRegistrationTest {
@@ -54,7 +54,7 @@ class ChangingRegistrationTest {
         metadata.replaceAll((key, value) -> value + "0");
         metadata.merge("c", "!", String::concat);
 
-        assertThat(announced(shop).metadata())
+        assertThat(registered(shop).metadata())
                 .isEqualTo(Map.of("b", "20", "c", "30!"))
                 .isEqualTo(metadata);
     }
@@ -72,7 +72,7 @@ class ChangingRegistrationTest {
                             }
                         });
 
-        assertThat(shop.getBean(GossipRegistration.class).instance()).isEqualTo(announced(shop));
+        assertThat(shop.getBean(GossipRegistration.class).instance()).isEqualTo(registered(shop));
     }
 
     @Test
@@ -81,13 +81,13 @@ class ChangingRegistrationTest {
                 applications.start("shop", "gossip.discovery.metadata.old=1");
         shop.getBean(GossipRegistration.class).getMetadata().put("docs", "/v3");
         shop.getBean(GossipRegistration.class).getMetadata().remove("old");
-        Instance before = announced(shop);
+        Instance before = registered(shop);
 
         change(shop, "gossip.discovery.metadata.weight", "9");
         change(shop, "gossip.discovery.zone", "b");
 
-        assertThat(announced(shop).withMetadata(before.metadata())).isEqualTo(before);
-        assertThat(announced(shop).metadata())
+        assertThat(registered(shop).withMetadata(before.metadata())).isEqualTo(before);
+        assertThat(registered(shop).metadata())
                 .containsAllEntriesOf(Map.of("docs", "/v3", "weight", "9", "zone", "b"))
                 .doesNotContainKey("old");
     }
@@ -95,12 +95,12 @@ class ChangingRegistrationTest {
     @Test
     void aRefreshSaysWhatItCannotApply(CapturedOutput output) {
         ConfigurableApplicationContext shop = applications.start("shop");
-        Instance before = announced(shop);
+        Instance before = registered(shop);
 
         change(shop, "gossip.discovery.probe.interval", "3s");
         change(shop, "gossip.discovery.metadata.weight", "20000");
 
-        assertThat(announced(shop))
+        assertThat(registered(shop))
                 .isEqualTo(before)
                 .isEqualTo(shop.getBean(GossipRegistration.class).instance());
         assertThat(output)
@@ -113,18 +113,18 @@ class ChangingRegistrationTest {
     void aRefreshDoesNotPublishAKeyAsMetadata(CapturedOutput output) {
         String key = "k".repeat(43) + "=";
         ConfigurableApplicationContext shop = applications.start("shop");
-        Instance before = announced(shop);
+        Instance before = registered(shop);
 
         change(shop, "gossip.discovery.metadata.security.key", key);
 
-        assertThat(announced(shop)).isEqualTo(before);
+        assertThat(registered(shop)).isEqualTo(before);
         assertThat(output).contains("would publish an encryption key").doesNotContain(key);
     }
 
     @Test
     void aRefreshChangesNeitherNameNorIdNorAddress(CapturedOutput output) {
         ConfigurableApplicationContext shop = applications.start("shop");
-        Instance before = announced(shop);
+        Instance before = registered(shop);
 
         Map.of(
                         "gossip.discovery.service-name", "store",
@@ -135,7 +135,7 @@ class ChangingRegistrationTest {
                         (name, value) -> {
                             change(shop, name, value);
 
-                            assertThat(announced(shop)).isEqualTo(before);
+                            assertThat(registered(shop)).isEqualTo(before);
                             assertThat(output).contains("starts again: [" + name + "]");
                         });
     }
@@ -151,7 +151,7 @@ class ChangingRegistrationTest {
         assertThat(shop.getBean(GossipNode.class).discovery().registered()).isEmpty();
 
         registry.register(registration);
-        assertThat(announced(shop).metadata()).containsEntry("weight", "9");
+        assertThat(registered(shop).metadata()).containsEntry("weight", "9");
     }
 
     @Test
@@ -163,7 +163,7 @@ class ChangingRegistrationTest {
                         "spring.main.web-application-type=none",
                         service + "name=reports",
                         service + "port=9090");
-        Instance before = announced(shop);
+        Instance before = registered(shop);
 
         TestPropertyValues.of(
                         service + "name=reports",
@@ -174,7 +174,7 @@ class ChangingRegistrationTest {
         shop.publishEvent(
                 new EnvironmentChangeEvent(Set.of(service + "port", service + "metadata.team")));
 
-        assertThat(announced(shop)).isEqualTo(before.withMetadata("team", "sales"));
+        assertThat(registered(shop)).isEqualTo(before.withMetadata("team", "sales"));
         assertThat(output).contains("starts again: [" + service + "port]");
     }
 
@@ -187,11 +187,11 @@ class ChangingRegistrationTest {
                         "management.endpoints.web.exposure.include=*");
 
         assertThat(shop.getBean(RestartEndpoint.PauseEndpoint.class).pause()).isTrue();
-        assertThat(announced(shop).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        assertThat(registered(shop).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
 
         shop.getBean(GossipServiceRegistry.class)
                 .setStatus(shop.getBean(GossipRegistration.class), "UP");
-        assertThat(announced(shop).status()).isEqualTo(InstanceStatus.UP);
+        assertThat(registered(shop).status()).isEqualTo(InstanceStatus.UP);
     }
 
     @Test
@@ -206,7 +206,7 @@ class ChangingRegistrationTest {
                         "management.endpoints.web.exposure.include=*");
 
         assertThat(shop.getBean(RestartEndpoint.PauseEndpoint.class).pause()).isTrue();
-        assertThat(announced(shop).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        assertThat(registered(shop).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
 
         assertThat(
                         RestClient.create()
@@ -218,7 +218,7 @@ class ChangingRegistrationTest {
                                 .retrieve()
                                 .body(String.class))
                 .isEqualTo("true");
-        assertThat(announced(shop).status()).isEqualTo(InstanceStatus.UP);
+        assertThat(registered(shop).status()).isEqualTo(InstanceStatus.UP);
     }
 
     @Test
@@ -231,8 +231,8 @@ class ChangingRegistrationTest {
                         "management.server.port=0",
                         "management.server.address=127.0.0.6");
 
-        assertThat(announced(shop).host()).isEqualTo("127.0.0.5");
-        assertThat(announced(shop).metadata())
+        assertThat(registered(shop).host()).isEqualTo("127.0.0.5");
+        assertThat(registered(shop).metadata())
                 .containsEntry("management.address", "127.0.0.6")
                 .containsEntry(
                         "management.port",
@@ -243,9 +243,9 @@ class ChangingRegistrationTest {
     /** As after a restore from a checkpoint on another machine. */
     @Test
     @NeedsSeveralAddresses
-    void aContextThatStartsAgainAnnouncesItsNewAddressAndAnotherId() {
+    void aContextThatStartsAgainRegistersItsNewAddressAndAnotherId() {
         ConfigurableApplicationContext shop = applications.start("shop");
-        Instance before = announced(shop);
+        Instance before = registered(shop);
 
         shop.stop();
         TestPropertyValues.of("gossip.discovery.bind.address=127.0.0.7").applyTo(shop);
@@ -253,16 +253,16 @@ class ChangingRegistrationTest {
 
         assertThat(shop.getBean(GossipNode.class).discovery().self().address().host())
                 .isEqualTo("127.0.0.7");
-        assertThat(announced(shop).host()).isEqualTo("127.0.0.7");
-        assertThat(announced(shop).port()).isEqualTo(Applications.port(shop));
-        assertThat(announced(shop).id()).isNotEqualTo(before.id());
+        assertThat(registered(shop).host()).isEqualTo("127.0.0.7");
+        assertThat(registered(shop).port()).isEqualTo(Applications.port(shop));
+        assertThat(registered(shop).id()).isNotEqualTo(before.id());
     }
 
     private static void change(ApplicationContext context, String name, String value) {
         context.getBean(EnvironmentManager.class).setProperty(name, value);
     }
 
-    private static Instance announced(ApplicationContext context) {
+    private static Instance registered(ApplicationContext context) {
         var registered = context.getBean(GossipNode.class).discovery().registered();
         assertThat(registered).hasSize(1);
         return registered.get(0);

@@ -7,7 +7,7 @@ import static java.lang.Boolean.TRUE;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.ProblemKind;
@@ -190,7 +190,9 @@ final class Cluster implements AutoCloseable {
 
     /** Lets the member of an instance announce a problem of its own. An empty detail ends it. */
     void announce(String id, ProblemKind kind, String detail) {
-        members.get(id).held().announce(kind, Optional.of(detail).filter(it -> !it.isEmpty()));
+        members.get(id)
+                .externalInstances()
+                .announce(kind, Optional.of(detail).filter(it -> !it.isEmpty()));
     }
 
     /** Changes the status of an instance. */
@@ -199,9 +201,9 @@ final class Cluster implements AutoCloseable {
         member.register(member.registered().get(0).withStatus(status));
     }
 
-    /** Lets the member of an instance hold another one. */
-    void hold(String id, Instance held, Holding holding) {
-        members.get(id).held().hold(held, holding);
+    /** Lets the member of an instance register another one. */
+    void register(String id, Instance external, ExternalState state) {
+        members.get(id).externalInstances().register(external, state);
     }
 
     /** Lets the member of an instance report a link from the site east to another one. */
@@ -209,20 +211,21 @@ final class Cluster implements AutoCloseable {
         int order = site.equals("west") ? 0 : 1;
         Duration roundTrip = Duration.ofMillis(82 + 90 * order);
         members.get(id)
-                .held()
+                .externalInstances()
                 .announce(
                         new SiteLink(
                                 "east", site, order, state, Instant.now(), roundTrip, problem));
     }
 
     /**
-     * Lets the member of an instance hold the imports of a service such as {@code orders--west}.
+     * Lets the member of an instance register the imports of a service such as {@code
+     * orders--west}.
      */
     void imports(String id, String service, int count, Instance.Remote remote) {
         for (int i = 1; i <= count; i++) {
             String host = "10.9.%d.%d".formatted(i / 250, i % 250 + 1);
             Instance instance = Instance.of(service, service + "-" + i, host, 8080);
-            hold(id, instance.withRemote(remote), Holding.ELSEWHERE);
+            register(id, instance.withRemote(remote), ExternalState.ELSEWHERE);
         }
     }
 
@@ -246,7 +249,7 @@ final class Cluster implements AutoCloseable {
         await(
                 node ->
                         node.catalog().services().stream()
-                                        .mapToInt(it -> node.route(it).entries().size())
+                                        .mapToInt(it -> node.select(it).entries().size())
                                         .sum()
                                 == instances);
     }

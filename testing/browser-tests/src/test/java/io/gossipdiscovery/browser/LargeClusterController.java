@@ -113,6 +113,6 @@ class LargeClusterController {
                 instance.override(),
                 instance.ejection(),
                 null,
-                instance.holder());
+                instance.registrar());
     }
 }

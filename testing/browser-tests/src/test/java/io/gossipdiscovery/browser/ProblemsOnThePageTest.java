@@ -2,7 +2,7 @@ package io.gossipdiscovery.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink.State;
@@ -37,8 +37,10 @@ class ProblemsOnThePageTest {
         cluster.start("edge", "1.0.0", 1, 1);
         cluster.start("reports", "1.0.0", 1, 1);
         cluster.start("stock", "5.0.3", 1, 2);
-        cluster.hold(
-                "agent-1", Instance.of("billing", "billing-1", "10.9.0.1", 80), Holding.ELSEWHERE);
+        cluster.register(
+                "agent-1",
+                Instance.of("billing", "billing-1", "10.9.0.1", 80),
+                ExternalState.ELSEWHERE);
         cluster.awaitCallable(7);
         browser.open(cluster.url("/actuator/gossip"));
         browser.await("main:not(:has(#problems))", "All 6 services are up.");
@@ -54,7 +56,7 @@ class ProblemsOnThePageTest {
                 "edge-1",
                 ProblemKind.BRIDGE_SELF_PRESERVATION,
                 "<b>Most heartbeats</b> are missing.");
-        awaitHeadline(CALM, "may have ended. <b>Most heartbeats</b> are missing.", "doubt");
+        awaitHeadline(CALM, "may have ended. <b>Most heartbeats</b> are missing.", "warning");
         cluster.announce(
                 "stock-1",
                 ProblemKind.TCP_BLOCKED,

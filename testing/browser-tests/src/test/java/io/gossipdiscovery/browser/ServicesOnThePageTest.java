@@ -2,7 +2,7 @@ package io.gossipdiscovery.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 
@@ -65,26 +65,27 @@ class ServicesOnThePageTest {
     }
 
     @Test
-    void aHeldInstanceNamesItsHolderAndOutlivesIt() {
+    void anExternalInstanceNamesItsRegistrarAndOutlivesIt() {
         cluster.start("edge", "1.0.0", 1, 2);
         Map<String, String> notProbed = Map.of(Instance.PROBE, "false");
-        cluster.hold(
+        cluster.register(
                 "edge-1",
                 Instance.of("billing", "billing-1", "10.9.0.1", 80).withMetadata(notProbed),
-                Holding.ELSEWHERE);
-        cluster.hold(
+                ExternalState.ELSEWHERE);
+        cluster.register(
                 "edge-1",
                 Instance.of("db", "db-1", "10.9.0.2", 5432).withMetadata(notProbed),
-                Holding.BESIDE);
+                ExternalState.BESIDE);
         cluster.awaitCallable(5);
         browser.open(cluster.url("/actuator/gossip"));
         browser.await(CALM, "All 4 services are up.");
-        browser.await(".large-tiles [data-show='billing-1']", "held by edge-1");
+        browser.await(".large-tiles [data-show='billing-1']", "registered by edge-1");
 
         cluster.kill("edge-1");
-        browser.await(".large-tiles [data-show='billing-1']", "held by edge-1, which has ended");
+        browser.await(
+                ".large-tiles [data-show='billing-1']", "registered by edge-1, which has ended");
         browser.click(".large-tiles [data-show='db-1'] small");
-        browser.await("aside", "No member announces it any more.");
+        browser.await("aside", "The member that registered it has gone.");
         assertThat(browser.consoleMessages()).isEmpty();
     }
 

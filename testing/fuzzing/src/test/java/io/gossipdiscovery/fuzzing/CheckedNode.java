@@ -99,8 +99,8 @@ final class CheckedNode implements Outbox, MemberListener {
     private final Set<Address> lifelines = new HashSet<>();
     private final Set<Long> waits = new HashSet<>();
     private long lastWait;
-    private final Set<Long> questions = new HashSet<>();
-    private long lastQuestion;
+    private final Set<Long> queries = new HashSet<>();
+    private long lastQuery;
     private boolean isLeaving;
     private boolean hasLeft;
 
@@ -135,11 +135,11 @@ final class CheckedNode implements Outbox, MemberListener {
         swim.awaitVisible(now, lastWait, fraction, timeoutNanos);
     }
 
-    void ask(long now, long timeoutNanos) {
-        questions.add(++lastQuestion);
+    void query(long now, long timeoutNanos) {
+        queries.add(++lastQuery);
         List<NodeId> members = members().stream().map(Member::id).toList();
-        Message.Question question = new Message.Question(lastQuestion, "test", new byte[0]);
-        swim.ask(now, question, members, timeoutNanos);
+        Message.Query query = new Message.Query(lastQuery, "test", new byte[0]);
+        swim.query(now, query, members, timeoutNanos);
     }
 
     void leave(long now) {
@@ -204,7 +204,7 @@ final class CheckedNode implements Outbox, MemberListener {
     /** Checks that everything that was started has ended. */
     void checkIdle() {
         require(waits.isEmpty(), "did not end the waits", waits);
-        require(questions.isEmpty(), "did not end the questions", questions);
+        require(queries.isEmpty(), "did not end the queries", queries);
         require(hasLeft == isLeaving, "did not complete its leave");
     }
 
@@ -218,7 +218,7 @@ final class CheckedNode implements Outbox, MemberListener {
     private List<Rumor> view(long now) {
         byte[] request = Packets.write(Packets.PEER, 0, new Message.ViewRequest(), List.of());
         return swim
-                .answerReader(now, address, ByteBuffer.wrap(request), query -> Optional.empty())
+                .answerReader(now, address, ByteBuffer.wrap(request), any -> Optional.empty())
                 .stream()
                 .flatMap(part -> reader.read(TransportKind.TCP, address, part).rumors().stream())
                 .toList();
@@ -306,8 +306,8 @@ final class CheckedNode implements Outbox, MemberListener {
     }
 
     @Override
-    public void questionEnded(long sequence, List<NodeId> missing) {
-        require(questions.remove(sequence), "ended a question twice:", sequence);
+    public void queryEnded(long sequence, List<NodeId> missing) {
+        require(queries.remove(sequence), "ended a query twice:", sequence);
     }
 
     @Override

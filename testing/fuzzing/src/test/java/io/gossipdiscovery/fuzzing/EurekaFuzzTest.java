@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
-import io.gossipdiscovery.bridge.internal.access.Party;
+import io.gossipdiscovery.bridge.internal.access.Tenant;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.eureka.EurekaApi;
 import io.gossipdiscovery.bridge.internal.eureka.EurekaResponseWriter;
@@ -84,28 +84,28 @@ class EurekaFuzzTest {
         while (NODE.diagnostics().joinStatus().isJoining()) {
             Thread.yield();
         }
-        NODE.held().all().forEach(it -> NODE.held().release(it.key()));
+        NODE.externalInstances().all().forEach(it -> NODE.externalInstances().release(it.key()));
         EurekaApi api = new EurekaApi(CONTEXT, new ReadinessTracker(CONTEXT));
         assertThat(send(api, REGISTRATION)).isEqualTo(204);
-        List<Instance> before = NODE.held().all();
+        List<Instance> before = NODE.externalInstances().all();
 
         int status = send(api, new String(bytes, StandardCharsets.UTF_8));
 
         assertThat(status).isLessThan(500);
         if (status >= 400) {
-            assertThat(NODE.held().all()).isEqualTo(before);
+            assertThat(NODE.externalInstances().all()).isEqualTo(before);
         }
-        for (Instance held : NODE.held().all()) {
-            EurekaRegistration registration = EurekaRegistration.unpack(held);
-            assertThat(registration.pack()).isEqualTo(held);
+        for (Instance external : NODE.externalInstances().all()) {
+            EurekaRegistration registration = EurekaRegistration.unpack(external);
+            assertThat(registration.pack()).isEqualTo(external);
             byte[] json = new EurekaResponseWriter(true, false).instance(registration).body();
-            Map<String, String> shown = new HashMap<>(held.metadata());
+            Map<String, String> shown = new HashMap<>(external.metadata());
             shown.remove(Instance.PROBE); // the bridge adds this for the other nodes only
             assertThat(
                             RegistrationReader.read(json)
                                     .with(EurekaField.OWNER, registration.get(EurekaField.OWNER))
                                     .pack())
-                    .isEqualTo(held.withMetadata(shown));
+                    .isEqualTo(external.withMetadata(shown));
             byte[] xml = new EurekaResponseWriter(false, false).instance(registration).body();
             XMLStreamReader reader = XML.createXMLStreamReader(new ByteArrayInputStream(xml));
             while (reader.hasNext()) {
@@ -129,7 +129,7 @@ class EurekaFuzzTest {
             byte[] body = lines[1].getBytes(StandardCharsets.UTF_8);
             return api.handle(
                             Request.of(head, CHANNEL)
-                                    .with(body, Party.unrestricted("10.0.0.1"), Runnable::run))
+                                    .with(body, Tenant.unrestricted("10.0.0.1"), Runnable::run))
                     .join()
                     .status();
         } catch (HttpStatusException refusal) {

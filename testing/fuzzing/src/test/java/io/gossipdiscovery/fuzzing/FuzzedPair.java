@@ -63,7 +63,7 @@ final class FuzzedPair implements CheckedNode.Network {
             case AWAIT_VISIBLE -> node.awaitVisible(now, argument / 255.0, nanos);
             case LEAVE -> node.leave(now);
             case PUBLISH -> node.swim.publish(now, "test", new byte[argument * argument]);
-            case ASK -> node.ask(now, nanos);
+            case QUERY -> node.query(now, nanos);
         }
         node.check();
         neighbour.check();
@@ -111,11 +111,11 @@ final class FuzzedPair implements CheckedNode.Network {
         long hash = node.swim.viewHash();
         Message message = packet.message();
         if (message instanceof Message.Ping m) {
-            message = new Message.Ping(m.sequence(), m.viewHash() + hash, m.heldVersion());
+            message = new Message.Ping(m.sequence(), m.viewHash() + hash, m.knownVersion());
         } else if (message instanceof Message.Pull m) {
             message = new Message.Pull(m.viewHash() + hash);
         } else if (message instanceof Message.Ack m) {
-            message = new Message.Ack(m.sequence() + ping, m.viewHash() + hash, m.heldVersion());
+            message = new Message.Ack(m.sequence() + ping, m.viewHash() + hash, m.knownVersion());
         } else if (message instanceof Message.Nack m) {
             message = new Message.Nack(m.sequence() + ping);
         } else if (message instanceof Message.Replaced m) {

@@ -3,7 +3,7 @@ package io.gossipdiscovery.fuzzing;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
 import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
-import io.gossipdiscovery.internal.report.Query;
+import io.gossipdiscovery.internal.report.ReadOnlyRequest;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.MemberMetadata;
 import io.gossipdiscovery.internal.swim.message.Message;
@@ -14,8 +14,8 @@ import io.gossipdiscovery.internal.swim.message.RumorCodec;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.HeldInstance;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalInstance;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
@@ -69,13 +69,14 @@ final class Packets {
                         new Message.MetadataRequest(List.of(SELF, OTHER)),
                         new Message.Replaced(0, PEER.generation()),
                         new Message.ViewRequest(),
-                        new Message.Query(new Query.Details(OTHER.address()).encode()),
+                        new Message.ReadRequest(
+                                new ReadOnlyRequest.Details(OTHER.address()).encode()),
                         new Message.Unreachable("10.0.0.1", 8080),
                         new Message.Events(1, 1, 2, 1, true, events),
                         new Message.EventRequest(0, 1),
-                        new Message.Question(1, "q", new byte[] {1}),
-                        new Message.Answer(1, new byte[] {1}),
-                        new Message.QueryReply(0, true, new byte[] {1}));
+                        new Message.Query(1, "q", new byte[] {1}),
+                        new Message.QueryResponse(1, new byte[] {1}),
+                        new Message.ReadResponse(0, true, new byte[] {1}));
         List<Rumor> rumors =
                 List.of(
                         new Rumor.Alive(OTHER, 1),
@@ -104,7 +105,7 @@ final class Packets {
         return new MemberMetadata(
                 it.version(),
                 WireVersions.CURRENT,
-                encoder.encode(it.instances(), it.held(), it.links(), it.problems()));
+                encoder.encode(it.instances(), it.externalInstances(), it.links(), it.problems()));
     }
 
     static NodeMetadata metadata() {
@@ -112,14 +113,14 @@ final class Packets {
                 Instance.of("orders", "1", "10.0.0.2", 8080)
                         .withVersion("1.0")
                         .withMetadata(Map.of("k", "v"));
-        var held =
-                new HeldInstance(
-                        Instance.of("db", "1", "10.0.0.3", 5432), Holding.BESIDE, 1, false);
+        var external =
+                new ExternalInstance(
+                        Instance.of("db", "1", "10.0.0.3", 5432), ExternalState.BESIDE, 1, false);
         return new NodeMetadata(
                 1,
                 new TreeMap<>(Map.of("zone", "a")),
                 List.of(instance),
-                List.of(held),
+                List.of(external),
                 List.of(
                         new SiteLink(
                                 "eu",

@@ -45,7 +45,7 @@ record Step(Kind kind, int argument, byte[] packet) {
         /** The application publishes an event. The argument determines its size. */
         PUBLISH,
         /** The application asks all members. The argument says how long it waits. */
-        ASK
+        QUERY
     }
 
     Step(Kind kind, int argument) {

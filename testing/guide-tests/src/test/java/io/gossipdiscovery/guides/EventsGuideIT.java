@@ -15,7 +15,7 @@ class EventsGuideIT extends GuideWalkthrough {
     }
 
     @Test
-    void anEventAQuestionAndARefreshReachBothInstances() throws IOException {
+    void anEventAQueryAndARefreshReachBothInstances() throws IOException {
         ExampleCode.application(
                         "", text("PricesController", "StockConfiguration", "StockController"))
                 .build(

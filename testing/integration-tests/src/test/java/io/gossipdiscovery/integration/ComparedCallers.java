@@ -2,7 +2,7 @@ package io.gossipdiscovery.integration;
 
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -50,7 +50,11 @@ final class ComparedCallers {
                         all.toArray(String[]::new));
         if (isOurs) {
             GossipNode node = caller.getBean(GossipNode.class);
-            instances.forEach(it -> node.discovery().held().hold(it, Holding.ELSEWHERE));
+            instances.forEach(
+                    it ->
+                            node.discovery()
+                                    .externalInstances()
+                                    .register(it, ExternalState.ELSEWHERE));
             await().atMost(Http.LIMIT)
                     .until(
                             () ->

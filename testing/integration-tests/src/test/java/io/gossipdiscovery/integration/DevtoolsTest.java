@@ -100,7 +100,7 @@ class DevtoolsTest {
         return await().atMost(LIMIT)
                 .until(
                         () ->
-                                watcher.discovery().route("shop").entries().stream()
+                                watcher.discovery().select("shop").entries().stream()
                                         .filter(shop -> !shop.node().equals(previous))
                                         .toList(),
                         shops -> !shops.isEmpty())

@@ -131,7 +131,7 @@ class FailoverByCallsTest {
         assertThat(
                         application
                                 .getBean(ApplicationRouting.class)
-                                .route(
+                                .select(
                                         application.getBean(GossipNode.class).catalog(),
                                         SERVICE,
                                         System.nanoTime())

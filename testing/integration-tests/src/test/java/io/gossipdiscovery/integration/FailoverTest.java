@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.balancer.Target;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
@@ -46,7 +46,7 @@ class FailoverTest {
         GossipDiscovery node = caller.application().getBean(GossipNode.class).discovery();
         try (Backend near = Backend.plain();
                 Backend far = Backend.plain()) {
-            node.held()
+            node.externalInstances()
                     .announce(
                             new SiteLink(
                                     "eu",
@@ -56,11 +56,11 @@ class FailoverTest {
                                     Instant.EPOCH,
                                     Duration.ZERO,
                                     ""));
-            node.held()
-                    .hold(
+            node.externalInstances()
+                    .register(
                             Instance.of(Callers.SERVICE, "far", "127.0.0.1", far.port())
                                     .withRemote(new Instance.Remote("us", false, true, 0)),
-                            Holding.ELSEWHERE);
+                            ExternalState.ELSEWHERE);
 
             use(node, near.refusingPort());
             boolean knowsItIsUnsent = client.startsWith("WebFlux gateway");
@@ -111,9 +111,9 @@ class FailoverTest {
     private void use(GossipDiscovery node, int port) {
         Instance near =
                 Instance.of(Callers.SERVICE, "near", "127.0.0.1", port).withVersion("" + round++);
-        node.held().hold(near, Holding.ELSEWHERE);
+        node.externalInstances().register(near, ExternalState.ELSEWHERE);
         await().atMost(Duration.ofSeconds(30))
                 .pollInterval(Duration.ofMillis(5))
-                .until(() -> node.route(Callers.SERVICE).instances().equals(List.of(near)));
+                .until(() -> node.select(Callers.SERVICE).instances().equals(List.of(near)));
     }
 }

@@ -144,7 +144,7 @@ class GatewaySignalsTest {
         GossipNode node = gateway.getBean(GossipNode.class);
         assertThat(
                         gateway.getBean(ApplicationRouting.class)
-                                .route(node.catalog(), "uploads", System.nanoTime())
+                                .select(node.catalog(), "uploads", System.nanoTime())
                                 .failover())
                 .isEmpty();
     }

@@ -5,8 +5,8 @@ import static io.gossipdiscovery.integration.Http.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.catalog.HeldInstances;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.catalog.ExternalInstances;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -79,7 +79,8 @@ class GatewayTest {
     void aRouteStaysDuringAFailover() throws Exception {
         ConfigurableApplicationContext near = applications.start("orders", ShopApplication.class);
         try (Backend far = Backend.plain()) {
-            HeldInstances link = gateway.getBean(GossipNode.class).discovery().held();
+            ExternalInstances link =
+                    gateway.getBean(GossipNode.class).discovery().externalInstances();
             link.announce(
                     new SiteLink(
                             "eu",
@@ -92,11 +93,11 @@ class GatewayTest {
             Instance ledger =
                     Instance.of("ledger", "far", "127.0.0.1", far.port())
                             .withRemote(new Instance.Remote("us", true, false, 0));
-            link.hold(
+            link.register(
                     ledger.withService("orders")
                             .withRemote(new Instance.Remote("us", false, true, 0)),
-                    Holding.ELSEWHERE);
-            link.hold(ledger, Holding.ELSEWHERE);
+                    ExternalState.ELSEWHERE);
+            link.register(ledger, ExternalState.ELSEWHERE);
             await().atMost(LIMIT).until(() -> get(gateway, "ledger--us").statusCode() == 200);
             await().atMost(LIMIT)
                     .until(() -> get(gateway, "orders").body().equals(Applications.port(near)));
@@ -105,7 +106,7 @@ class GatewayTest {
             Applications.kill(near);
             GossipNode node = gateway.getBean(GossipNode.class);
             await().atMost(LIMIT).until(() -> node.catalog().all("orders").isEmpty());
-            link.hold(ledger.withService("later"), Holding.ELSEWHERE);
+            link.register(ledger.withService("later"), ExternalState.ELSEWHERE);
             await("newer routes")
                     .atMost(LIMIT)
                     .until(() -> get(gateway, "later--us").statusCode() == 200);

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.integration;
 
-import static io.gossipdiscovery.integration.ImpostorTest.announce;
 import static io.gossipdiscovery.integration.ImpostorTest.realInstance;
+import static io.gossipdiscovery.integration.ImpostorTest.register;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
@@ -40,11 +40,11 @@ class HttpInterfaceImpostorTest {
             for (Impostor impostor : Impostor.values()) {
                 try (Backend fake = impostor.start();
                         Backend real = Backend.with(Certificate.STORE)) {
-                    announce(caller, impostor.instance(fake), realInstance(real));
+                    register(caller, impostor.instance(fake), realInstance(real));
                     store.get();
                     store.get();
 
-                    announce(caller, impostor.instance(fake));
+                    register(caller, impostor.instance(fake));
                     assertThatRuntimeException().as("only %s", impostor).isThrownBy(store::get);
 
                     assertThat(fake.arrivals).as("%s", impostor).isEmpty();

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /**
  * Tests the recipe of {@code docs/guide/secure.md} with each HTTP client: host name verification
- * and a filter keep calls away from a member that announces another service.
+ * and a filter keep calls away from a member that registers another service.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 class ImpostorTest {
@@ -93,14 +93,14 @@ class ImpostorTest {
         for (Impostor impostor : Impostor.values()) {
             try (Backend fake = impostor.start();
                     Backend real = Backend.with(Certificate.STORE)) {
-                announce(caller.application(), impostor.instance(fake), realInstance(real));
+                register(caller.application(), impostor.instance(fake), realInstance(real));
                 for (int i = 0; i < CALLS; i++) {
                     assertThat(caller.succeeds("http", "GET", ""))
                             .as("beside %s", impostor)
                             .isTrue();
                 }
 
-                announce(caller.application(), impostor.instance(fake));
+                register(caller.application(), impostor.instance(fake));
                 assertThat(caller.succeeds("http", "GET", "")).as("only %s", impostor).isFalse();
 
                 assertThat(fake.arrivals).as("%s", impostor).isEmpty();
@@ -119,7 +119,7 @@ class ImpostorTest {
                         Impostor.LONGER_NAME,
                         Impostor.NO_TLS)) {
             try (Backend fake = impostor.start()) {
-                announce(caller.application(), impostor.instance(fake));
+                register(caller.application(), impostor.instance(fake));
 
                 assertThat(caller.succeeds("http", "GET", "")).as("%s", impostor).isTrue();
                 assertThat(fake.arrivals).hasSize(1);
@@ -132,7 +132,7 @@ class ImpostorTest {
     }
 
     /** Makes these the only instances of the service. */
-    static void announce(ApplicationContext application, Instance... instances) {
+    static void register(ApplicationContext application, Instance... instances) {
         GossipDiscovery node = application.getBean(GossipNode.class).discovery();
         Stream<Instance> before =
                 node.registered().stream().filter(it -> it.service().equals(SERVICE));

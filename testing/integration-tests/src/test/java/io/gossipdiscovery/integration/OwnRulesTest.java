@@ -228,7 +228,7 @@ class OwnRulesTest {
 
         assertThat(
                         ours.getBean(ApplicationRouting.class)
-                                .route(node.catalog(), "frozen-list", System.nanoTime())
+                                .select(node.catalog(), "frozen-list", System.nanoTime())
                                 .failover())
                 .isEmpty();
     }

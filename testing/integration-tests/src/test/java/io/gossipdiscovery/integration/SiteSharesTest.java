@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
@@ -55,7 +55,7 @@ class SiteSharesTest {
                 "spring.cloud.loadbalancer.configurations=" + mode);
         for (boolean hasIngress : List.of(false, true)) {
             for (int here = 0; here <= 2; here++) {
-                announce("orders", here, hasIngress);
+                register("orders", here, hasIngress);
 
                 List<ServiceInstance> chosen = choose("orders");
 
@@ -84,7 +84,7 @@ class SiteSharesTest {
                         Application.class,
                         all.toArray(String[]::new));
         node = context.getBean(GossipNode.class).discovery();
-        node.held()
+        node.externalInstances()
                 .announce(
                         new SiteLink(
                                 "eu",
@@ -97,23 +97,25 @@ class SiteSharesTest {
     }
 
     /** Both sites have the zones a and b. */
-    private void announce(String service, int here, boolean hasIngress) {
+    private void register(String service, int here, boolean hasIngress) {
         int there = hasIngress ? 1 : 6;
-        node.held().all().stream().map(Instance::key).forEach(node.held()::release);
+        node.externalInstances().all().stream()
+                .map(Instance::key)
+                .forEach(node.externalInstances()::release);
         for (int i = 1; i <= there; i++) {
-            node.held()
-                    .hold(
+            node.externalInstances()
+                    .register(
                             Instance.of(service, "far-" + i, "127.0.1.1", i)
                                     .withRemote(new Instance.Remote("us", true, true, 6 / there))
                                     .withMetadata(Map.of("zone", i % 2 == 1 ? "a" : "b")),
-                            Holding.ELSEWHERE);
+                            ExternalState.ELSEWHERE);
         }
         for (int i = 1; i <= here; i++) {
-            node.held()
-                    .hold(
+            node.externalInstances()
+                    .register(
                             Instance.of(service, "near-" + i, "127.0.0.1", i)
                                     .withMetadata(Map.of("zone", i % 2 == 1 ? "a" : "b")),
-                            Holding.ELSEWHERE);
+                            ExternalState.ELSEWHERE);
         }
         await().atMost(Duration.ofSeconds(30))
                 .pollInterval(Duration.ofMillis(5))
@@ -123,7 +125,7 @@ class SiteSharesTest {
                                         .flatMap(it -> node.catalog().all(it).stream())
                                         .map(CatalogEntry::instance)
                                         .toList()
-                                        .equals(node.held().all()));
+                                        .equals(node.externalInstances().all()));
     }
 
     private List<ServiceInstance> choose(String service) {

@@ -3,7 +3,7 @@ package io.gossipdiscovery.integration;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 
@@ -21,7 +21,7 @@ final class Sites {
      */
     static void importIngress(GossipDiscovery node, String site, int order, Instance ingress) {
         Instance imported = ingress.withRemote(new Instance.Remote(site, true, true, 1));
-        node.held()
+        node.externalInstances()
                 .announce(
                         new SiteLink(
                                 "home",
@@ -31,12 +31,12 @@ final class Sites {
                                 Instant.EPOCH,
                                 Duration.ZERO,
                                 ""));
-        node.held().hold(imported, Holding.ELSEWHERE);
+        node.externalInstances().register(imported, ExternalState.ELSEWHERE);
         await().atMost(Http.LIMIT)
                 .pollInterval(Duration.ofMillis(2))
                 .until(
                         () ->
-                                node.route(imported.qualifiedService())
+                                node.select(imported.qualifiedService())
                                         .instances()
                                         .contains(imported));
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.SiteLink;
@@ -50,7 +50,7 @@ class SitesBesideRegistryTest {
 
     @Test
     void anotherSiteGetsCallsOnlyIfNeitherRegistryHasAWorkingInstance() {
-        node.held()
+        node.externalInstances()
                 .announce(
                         new SiteLink(
                                 "eu",
@@ -60,7 +60,7 @@ class SitesBesideRegistryTest {
                                 Instant.EPOCH,
                                 Duration.ZERO,
                                 ""));
-        hold(
+        register(
                 Instance.of("orders", "far", "127.0.0.1", 1)
                         .withMetadata(Map.of("gossip-id", "x"))
                         .withRemote(new Instance.Remote("us", true, true, 9)));
@@ -73,7 +73,7 @@ class SitesBesideRegistryTest {
 
         // Both registries list the only local instance, which has failed.
         Instance near = Instance.of("orders", "near", "127.0.0.1", 2);
-        hold(near);
+        register(near);
         old.instances = List.of(their("twin", 2));
         LoadBalancerClient balancer = context.getBean(LoadBalancerClient.class);
         assertThat(balancer.choose("orders").getInstanceId()).isEqualTo("twin");
@@ -83,7 +83,7 @@ class SitesBesideRegistryTest {
 
     @Test
     void callsFailoverIfTheOtherRegistryTakesOutTheLastInstance() {
-        node.held()
+        node.externalInstances()
                 .announce(
                         new SiteLink(
                                 "eu",
@@ -93,11 +93,11 @@ class SitesBesideRegistryTest {
                                 Instant.EPOCH,
                                 Duration.ZERO,
                                 ""));
-        hold(
+        register(
                 Instance.of("orders", "far", "127.0.0.1", 1)
                         .withRemote(new Instance.Remote("us", true, true, 0)));
         Map<String, String> id = Map.of("gossip-id", "x");
-        hold(Instance.of("orders", "near", "127.0.0.1", 2).withMetadata(id));
+        register(Instance.of("orders", "near", "127.0.0.1", 2).withMetadata(id));
         old.instances = List.of(new DefaultServiceInstance("twin", "orders", "host", 2, false, id));
         assertThat(ids("orders")).containsExactly("twin");
 
@@ -119,7 +119,7 @@ class SitesBesideRegistryTest {
                             .withStatus(InstanceStatus.STARTING));
             await().atMost(Http.LIMIT).until(() -> !node.catalog().all("orders").isEmpty());
             node.register(node.registered().get(0).withStatus(InstanceStatus.UP));
-            await().atMost(Http.LIMIT).until(() -> !node.route("orders").instances().isEmpty());
+            await().atMost(Http.LIMIT).until(() -> !node.select("orders").instances().isEmpty());
             assertThat(balancer.choose("orders").getInstanceId()).isEqualTo("old");
 
             assertThatIOException().isThrownBy(() -> balancer.execute("orders", this::connect));
@@ -135,10 +135,10 @@ class SitesBesideRegistryTest {
         return instance.getInstanceId();
     }
 
-    private void hold(Instance instance) {
-        node.held().hold(instance, Holding.ELSEWHERE);
+    private void register(Instance instance) {
+        node.externalInstances().register(instance, ExternalState.ELSEWHERE);
         await().atMost(Duration.ofSeconds(30))
-                .until(() -> node.route(instance.service()).instances().contains(instance));
+                .until(() -> node.select(instance.service()).instances().contains(instance));
     }
 
     private List<String> ids(String service) {

@@ -70,20 +70,21 @@ class FallbackIT {
     }
 
     @Test
-    void whileAllInstancesAreOnHoldNoCallGoesThroughTheService(Shop shop) {
+    void whileAllInstancesAreOutOfServiceNoCallGoesThroughTheService(Shop shop) {
         Namespace namespace = shop.namespace();
         Traffic traffic = shop.callOrders();
         String storefront = shop.awaitStorefront();
         List<String> orders = shop.awaitOrders();
 
         orders.forEach(pod -> namespace.get(pod, "/status?value=OUT_OF_SERVICE"));
-        await("the hold").until(() -> !namespace.stateOf("orders", storefront).equals("CALLABLE"));
+        await("the status")
+                .until(() -> !namespace.stateOf("orders", storefront).equals("CALLABLE"));
         int from = traffic.round();
         traffic.continueFor(3);
         Calls held = traffic.stop().from(from);
         orders.forEach(pod -> namespace.get(pod, "/status?value=UP"));
 
-        held.print("answered while on hold", Calls::answered);
+        held.print("answered while out of service", Calls::answered);
         assertThat(held.on(GOSSIP).answered().list()).isEmpty();
         assertThat(held.on(NEW_CONNECTIONS).answered().list()).isNotEmpty();
     }

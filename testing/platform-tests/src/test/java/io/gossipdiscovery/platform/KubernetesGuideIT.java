@@ -1,10 +1,10 @@
 package io.gossipdiscovery.platform;
 
-import static io.gossipdiscovery.platform.WithheldTrafficIT.BLUE;
-import static io.gossipdiscovery.platform.WithheldTrafficIT.GREEN;
-import static io.gossipdiscovery.platform.WithheldTrafficIT.REPLICAS;
-import static io.gossipdiscovery.platform.WithheldTrafficIT.assertGetNoCalls;
-import static io.gossipdiscovery.platform.WithheldTrafficIT.removePayments;
+import static io.gossipdiscovery.platform.ExcludedPodsIT.BLUE;
+import static io.gossipdiscovery.platform.ExcludedPodsIT.GREEN;
+import static io.gossipdiscovery.platform.ExcludedPodsIT.REPLICAS;
+import static io.gossipdiscovery.platform.ExcludedPodsIT.assertGetNoCalls;
+import static io.gossipdiscovery.platform.ExcludedPodsIT.removePayments;
 
 import io.gossipdiscovery.network.GuidePage;
 

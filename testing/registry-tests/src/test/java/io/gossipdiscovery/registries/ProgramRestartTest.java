@@ -99,7 +99,7 @@ class ProgramRestartTest {
             int[] ports = {freePort(), freePort()};
             Program[] old = {run(seed, ports[0], "old-0"), run(seed, ports[1], "old-1")};
             await().atMost(LIMIT)
-                    .until(() -> node.discovery().route("orders").instances().size() == 2);
+                    .until(() -> node.discovery().select("orders").instances().size() == 2);
             RestClient orders =
                     caller.getBean("balanced", RestClient.Builder.class)
                             .baseUrl("http://orders/")

@@ -16,7 +16,7 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Visibility;
 import io.gossipdiscovery.sim.history.ProcessEvents;
-import io.gossipdiscovery.sim.history.ProcessQuestions;
+import io.gossipdiscovery.sim.history.ProcessQueries;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ final class NodeOutput implements Outbox, MemberListener {
     private final SimNode node;
     private final VisibilityWaits waits;
     private final ProcessEvents events;
-    private final ProcessQuestions questions = new ProcessQuestions();
+    private final ProcessQueries queries = new ProcessQueries();
     private final Set<Reason> reasons = new HashSet<>();
     private final Set<NodeId> failedProbes = new HashSet<>();
     private final SimCatalog catalog;
@@ -58,8 +58,8 @@ final class NodeOutput implements Outbox, MemberListener {
         return events;
     }
 
-    ProcessQuestions questions() {
-        return questions;
+    ProcessQueries queries() {
+        return queries;
     }
 
     Catalog catalog() {
@@ -237,22 +237,22 @@ final class NodeOutput implements Outbox, MemberListener {
     }
 
     @Override
-    public void questionReceived(NodeId asker, Message.Question question) {
-        long readyNanos = questions.receives(asker, question.sequence(), world.nowNanos());
-        Message.Answer answer = new Message.Answer(question.sequence(), question.payload());
+    public void queryReceived(NodeId asker, Message.Query query) {
+        long readyNanos = queries.receives(asker, query.sequence(), world.nowNanos());
+        Message.QueryResponse answer = new Message.QueryResponse(query.sequence(), query.payload());
         world.loop()
                 .at(
                         readyNanos,
                         () -> {
                             if (node.isRunning() && node.output() == this) {
-                                node.command("answer", (it, now) -> it.answer(now, asker, answer));
+                                node.command("answer", (it, now) -> it.respond(now, asker, answer));
                             }
                         });
     }
 
     @Override
-    public void questionEnded(long sequence, List<NodeId> missing) {
-        questions.ended(missing.size());
+    public void queryEnded(long sequence, List<NodeId> missing) {
+        queries.ended(missing.size());
     }
 
     @Override

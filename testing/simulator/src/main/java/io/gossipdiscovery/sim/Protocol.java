@@ -7,7 +7,7 @@ import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
@@ -45,8 +45,9 @@ public interface Protocol {
 
     void setInstances(long nowNanos, List<Instance> instances);
 
-    /** Replaces the instances that the node holds for others. A protocol may ignore this. */
-    default void setHeld(long nowNanos, List<HeldInstance> held, List<SiteLink> links) {}
+    /** Replaces the instances that the node registers for others. A protocol may ignore this. */
+    default void setExternal(
+            long nowNanos, List<ExternalInstance> external, List<SiteLink> links) {}
 
     /** Announces a problem of the node, or its end. A protocol may ignore this. */
     default void setProblem(long nowNanos, ProblemKind kind, Optional<String> detail) {}
@@ -78,11 +79,11 @@ public interface Protocol {
     /** Publishes an event to all members. A protocol may ignore this. */
     default void publish(long nowNanos, String name, byte[] payload) {}
 
-    /** Asks all live members a question. A protocol may ignore this. */
-    default void ask(long nowNanos, Message.Question question, long timeoutNanos) {}
+    /** Sends all live members a query. A protocol may ignore this. */
+    default void query(long nowNanos, Message.Query query, long timeoutNanos) {}
 
-    /** Answers a question that {@link SwimListener#questionReceived} has passed on. */
-    default void answer(long nowNanos, NodeId asker, Message.Answer answer) {}
+    /** Answers a query that {@link SwimListener#queryReceived} has passed on. */
+    default void respond(long nowNanos, NodeId asker, Message.QueryResponse response) {}
 
     /** Tells the time of the wall clock. Called at the start, and after it has jumped. */
     default void compareClocks(long nowNanos, long wallClockMillis) {}

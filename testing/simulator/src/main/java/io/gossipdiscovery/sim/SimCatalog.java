@@ -2,7 +2,7 @@ package io.gossipdiscovery.sim;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
-import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.node.CatalogDriver;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.Member;
@@ -26,7 +26,7 @@ final class SimCatalog implements CatalogDriver.Host {
     private final SimWorld world;
     private final SimNode node;
     private final NodeOutput output;
-    private final Queue<PortChecks.InstanceCheck> started = new ArrayDeque<>();
+    private final Queue<PortCheckScheduler.InstanceCheck> started = new ArrayDeque<>();
     private long wakeUps;
 
     SimCatalog(SimWorld world, SimNode node, NodeOutput output) {
@@ -40,7 +40,7 @@ final class SimCatalog implements CatalogDriver.Host {
             driver.requestRun();
             driver.run(world.nowNanos());
             while (!started.isEmpty()) {
-                PortChecks.InstanceCheck check = started.remove();
+                PortCheckScheduler.InstanceCheck check = started.remove();
                 Result result =
                         resultOf(check) == Result.REFUSED ? Result.REFUSED : Result.ACCEPTED;
                 driver.checked(check, result, world.nowNanos());
@@ -56,7 +56,7 @@ final class SimCatalog implements CatalogDriver.Host {
         }
     }
 
-    private Result resultOf(PortChecks.InstanceCheck check) {
+    private Result resultOf(PortCheckScheduler.InstanceCheck check) {
         return check.node()
                 .map(it -> world.node(SimAddresses.node(it.address(), world.nodes().size())))
                 .filter(it -> !it.isAlive())
@@ -70,8 +70,8 @@ final class SimCatalog implements CatalogDriver.Host {
     }
 
     @Override
-    public void start(PortChecks.Check any) {
-        PortChecks.InstanceCheck check = (PortChecks.InstanceCheck) any;
+    public void start(PortCheckScheduler.Check any) {
+        PortCheckScheduler.InstanceCheck check = (PortCheckScheduler.InstanceCheck) any;
         if (!world.setup().hasLiveCatalogs()) {
             started.add(check);
             return;
@@ -79,7 +79,7 @@ final class SimCatalog implements CatalogDriver.Host {
         node.cpu().countStep();
         Result result = resultOf(check);
         inputIn(
-                result == Result.NO_REPLY ? PortChecks.TIMEOUT.toNanos() : ROUND_TRIP_NANOS,
+                result == Result.NO_REPLY ? PortCheckScheduler.TIMEOUT.toNanos() : ROUND_TRIP_NANOS,
                 () -> driver.checked(check, result, world.nowNanos()));
     }
 
@@ -106,7 +106,7 @@ final class SimCatalog implements CatalogDriver.Host {
                             if (node.output() == output && node.isRunning()) {
                                 node.input(work);
                             } else if (node.output() == output && node.isAlive()) {
-                                inputIn(PortChecks.TIMEOUT.toNanos(), work);
+                                inputIn(PortCheckScheduler.TIMEOUT.toNanos(), work);
                             }
                         });
     }

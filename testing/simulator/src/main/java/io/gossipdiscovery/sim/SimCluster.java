@@ -2,7 +2,7 @@ package io.gossipdiscovery.sim;
 
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
@@ -171,15 +171,15 @@ public final class SimCluster {
         command(node, "change its instances", (it, now) -> it.setInstances(now, instances));
     }
 
-    /** Replaces the instances that a node holds for others. */
-    public void setHeld(int node, List<HeldInstance> held) {
-        setHeld(node, held, List.of());
+    /** Replaces the instances that a node registers for others. */
+    public void setExternal(int node, List<ExternalInstance> external) {
+        setExternal(node, external, List.of());
     }
 
-    /** Replaces the instances that a node holds for others, and its links to other sites. */
-    public void setHeld(int node, List<HeldInstance> held, List<SiteLink> links) {
-        world.trace().note(node, "holds", held.size());
-        command(node, "hold instances", (it, now) -> it.setHeld(now, held, links));
+    /** Replaces the instances that a node registers for others, and its links to other sites. */
+    public void setExternal(int node, List<ExternalInstance> external, List<SiteLink> links) {
+        world.trace().note(node, "registers", external.size());
+        command(node, "register instances", (it, now) -> it.setExternal(now, external, links));
     }
 
     /** Lets a node announce a problem of its own, or its end. */
@@ -218,9 +218,9 @@ public final class SimCluster {
     }
 
     /** Lets a node ask all live members. The simulation fails if an application is asked twice. */
-    public void ask(int node, byte[] payload, Duration timeout) {
-        var question = new Message.Question(node(node).questions().asks(), "test", payload);
-        command(node, "ask", (it, now) -> it.ask(now, question, timeout.toNanos()));
+    public void query(int node, byte[] payload, Duration timeout) {
+        var query = new Message.Query(node(node).queries().asks(), "test", payload);
+        command(node, "ask", (it, now) -> it.query(now, query, timeout.toNanos()));
     }
 
     /** Returns a line for each event that a live node has missed without being told. */

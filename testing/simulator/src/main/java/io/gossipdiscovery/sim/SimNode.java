@@ -12,7 +12,7 @@ import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Visibility;
 import io.gossipdiscovery.sim.history.Generation;
 import io.gossipdiscovery.sim.history.ProcessEvents;
-import io.gossipdiscovery.sim.history.ProcessQuestions;
+import io.gossipdiscovery.sim.history.ProcessQueries;
 import io.gossipdiscovery.sim.history.Views;
 import io.gossipdiscovery.sim.network.Host;
 import io.gossipdiscovery.sim.network.Lifeline;
@@ -192,9 +192,9 @@ public final class SimNode implements Host {
         return output.events();
     }
 
-    /** The questions of the present process. */
-    public ProcessQuestions questions() {
-        return output.questions();
+    /** The queries of the present process. */
+    public ProcessQueries queries() {
+        return output.queries();
     }
 
     /** Whether the present process has been told to leave. */

@@ -14,7 +14,7 @@ import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.internal.swim.runtime.TransportFault;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
@@ -48,7 +48,7 @@ public class SwimProtocol implements Protocol {
     private boolean isTransportFaultChanged;
 
     private List<Instance> instances = List.of();
-    private List<HeldInstance> held = List.of();
+    private List<ExternalInstance> external = List.of();
     private List<SiteLink> links = List.of();
 
     public SwimProtocol(
@@ -87,21 +87,21 @@ public class SwimProtocol implements Protocol {
 
     @Override
     public void setInstances(long nowNanos, List<Instance> instances) {
-        swim.setRecords(nowNanos, records(instances, held, links));
+        swim.setRecords(nowNanos, records(instances, external, links));
         this.instances = instances;
     }
 
     @Override
-    public void setHeld(long nowNanos, List<HeldInstance> held, List<SiteLink> links) {
-        swim.setRecords(nowNanos, records(instances, held, links));
-        this.held = held;
+    public void setExternal(long nowNanos, List<ExternalInstance> external, List<SiteLink> links) {
+        swim.setRecords(nowNanos, records(instances, external, links));
+        this.external = external;
         this.links = links;
     }
 
     @Override
     public void setProblem(long nowNanos, ProblemKind kind, Optional<String> detail) {
         storeProblem(kind, detail);
-        swim.setRecords(nowNanos, records(instances, held, links));
+        swim.setRecords(nowNanos, records(instances, external, links));
     }
 
     private void storeProblem(ProblemKind kind, Optional<String> detail) {
@@ -111,15 +111,15 @@ public class SwimProtocol implements Protocol {
 
     /** Returns what this node announces. A test can add records of an invented kind. */
     protected List<MetadataRecord> records(
-            List<Instance> instances, List<HeldInstance> held, List<SiteLink> links) {
-        return encoder.encode(instances, held, links, List.copyOf(problems.values()));
+            List<Instance> instances, List<ExternalInstance> external, List<SiteLink> links) {
+        return encoder.encode(instances, external, links, List.copyOf(problems.values()));
     }
 
     /** Announces a transport fault after the protocol has returned, because it is not reentrant. */
     private void announceTransportFault(long nowNanos) {
         if (isTransportFaultChanged) {
             isTransportFaultChanged = false;
-            swim.setRecords(nowNanos, records(instances, held, links));
+            swim.setRecords(nowNanos, records(instances, external, links));
         }
     }
 
@@ -165,15 +165,15 @@ public class SwimProtocol implements Protocol {
     }
 
     @Override
-    public void ask(long nowNanos, Message.Question question, long timeoutNanos) {
+    public void query(long nowNanos, Message.Query query, long timeoutNanos) {
         List<NodeId> live =
                 members().stream().filter(it -> it.status().isLive()).map(Member::id).toList();
-        swim.ask(nowNanos, question, live, timeoutNanos);
+        swim.query(nowNanos, query, live, timeoutNanos);
     }
 
     @Override
-    public void answer(long nowNanos, NodeId asker, Message.Answer answer) {
-        swim.answer(nowNanos, asker, answer);
+    public void respond(long nowNanos, NodeId asker, Message.QueryResponse response) {
+        swim.respond(nowNanos, asker, response);
     }
 
     @Override

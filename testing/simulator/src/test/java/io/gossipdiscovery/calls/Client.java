@@ -1,7 +1,7 @@
 package io.gossipdiscovery.calls;
 
 import io.gossipdiscovery.calls.Rule.Wish;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.CheckRequest;
@@ -10,7 +10,7 @@ import io.gossipdiscovery.internal.balancer.Offer;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
-import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 
@@ -27,7 +27,7 @@ interface Client {
     record Attempt(
             Endpoint endpoint, Consumer<Outcome> onEnd, Consumer<ConnectionFailure> onFailure) {}
 
-    void update(Route route);
+    void update(Selection selection);
 
     /** Returns empty if there is no instance for the request. */
     Optional<Attempt> start(Wish wish, List<Target> tried);
@@ -58,10 +58,10 @@ interface Client {
         }
 
         @Override
-        public void update(Route route) {
+        public void update(Selection selection) {
             eligible.clear();
             listed =
-                    route.instances().stream()
+                    selection.instances().stream()
                             .map(registry::endpointOf)
                             .filter(Endpoint::isListed)
                             .toList();
@@ -115,13 +115,13 @@ interface Client {
             balancer =
                     new Balancer<>(
                             Endpoint::target, dice::fraction, Balancer.DEFAULT_EJECTION_TIME, true);
-            node.checks().balancers().add(new PortChecks.NamedBalancer("orders", balancer));
+            node.checks().balancers().add(new PortCheckScheduler.NamedBalancer("orders", balancer));
         }
 
         @Override
-        public void update(Route route) {
+        public void update(Selection selection) {
             List<Candidate<Endpoint>> candidates =
-                    route.candidates(it -> registry.endpointOf(it).copy()).stream()
+                    selection.candidates(it -> registry.endpointOf(it).copy()).stream()
                             .map(this::describe)
                             .toList();
             balancer.update(candidates, timeline.nanos());
@@ -160,8 +160,8 @@ interface Client {
         @Override
         public List<Check> startChecks() {
             List<Check> checks = new ArrayList<>();
-            for (PortChecks.Check due : node.advance(timeline.nanos())) {
-                CheckRequest request = ((PortChecks.BalancerCheck) due).request();
+            for (PortCheckScheduler.Check due : node.advance(timeline.nanos())) {
+                CheckRequest request = ((PortCheckScheduler.BalancerCheck) due).request();
                 checks.add(
                         new Check(
                                 request.target(),

@@ -9,7 +9,7 @@ import io.gossipdiscovery.calls.Deployment.Retries;
 import io.gossipdiscovery.calls.Deployment.Symptom;
 import io.gossipdiscovery.calls.Deployment.Trouble;
 import io.gossipdiscovery.calls.Rule.Wish;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
@@ -126,12 +126,12 @@ final class DeploymentRun {
 
     private void announce(int departed) {
         for (int caller = 0; caller < applications.size(); caller++) {
-            Route route = registry.route(caller, departed);
+            Selection selection = registry.select(caller, departed);
             Application application = applications.get(caller);
-            application.client.update(route);
-            application.control.update(route);
+            application.client.update(selection);
+            application.control.update(selection);
             application.known =
-                    route.candidates().stream()
+                    selection.candidates().stream()
                             .map(it -> registry.endpointOf(it.instance().instance()))
                             .toList();
         }

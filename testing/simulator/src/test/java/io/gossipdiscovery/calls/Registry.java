@@ -2,13 +2,13 @@ package io.gossipdiscovery.calls;
 
 import io.gossipdiscovery.calls.Deployment.Layout;
 import io.gossipdiscovery.calls.Deployment.Standby;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.HeldInstance;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalInstance;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
@@ -27,7 +27,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The endpoints of a {@link Deployment}, and the routes that the production router makes of them.
+ * The endpoints of a {@link Deployment}, and the selections that the production router makes of
+ * them.
  */
 final class Registry {
     private static final String SERVICE = "orders";
@@ -69,21 +70,23 @@ final class Registry {
         return byHost.get(instance.host());
     }
 
-    /** Returns the route of a caller after the last few local instances have left. */
-    Route route(int caller, int departed) {
+    /** Returns the selection of a caller after the last few local instances have left. */
+    Selection select(int caller, int departed) {
         List<Member> members = new ArrayList<>();
         members.add(member(1000 + caller, NodeMetadata.first(Map.of())));
-        List<HeldInstance> imports = new ArrayList<>();
+        List<ExternalInstance> imports = new ArrayList<>();
         for (Endpoint endpoint : endpoints()) {
             if (!endpoint.isLocal()) {
-                imports.add(new HeldInstance(imported(endpoint), Holding.ELSEWHERE, 1, false));
+                imports.add(
+                        new ExternalInstance(
+                                imported(endpoint), ExternalState.ELSEWHERE, 1, false));
             } else if (!endpoint.isListed() || endpoint.number() < layout.local() - departed) {
                 List<Instance> own = List.of(instanceOf(endpoint));
                 members.add(member(endpoint.number(), NodeMetadata.first(Map.of()).next(own)));
             }
         }
         members.add(member(999, new NodeMetadata(1, new TreeMap<>(), List.of(), imports, links())));
-        return Router.create().route(new CatalogKeeper().update(members, 0), SERVICE);
+        return Router.create().select(new CatalogKeeper().update(members, 0), SERVICE);
     }
 
     private Instance imported(Endpoint endpoint) {

@@ -16,10 +16,10 @@ final class CallerView {
     private final boolean[] isCalled;
     private final int[] changes;
 
-    /** The catalog of each node when it was last looked at, and what its routes said. */
+    /** The catalog of each node when it was last looked at, and what its selections said. */
     private final Catalog[] catalogs;
 
-    private final boolean[] isInRoutes;
+    private final boolean[] isSelected;
     private long checks;
     private long checksWithCalls;
 
@@ -28,7 +28,7 @@ final class CallerView {
         this.member = member;
         this.isCalled = new boolean[cluster.size()];
         this.catalogs = new Catalog[cluster.size()];
-        this.isInRoutes = new boolean[cluster.size()];
+        this.isSelected = new boolean[cluster.size()];
         this.changes = new int[cluster.size()];
         for (int i = 0; i < cluster.size(); i++) {
             isCalled[i] = isCalledBy(i);
@@ -78,11 +78,11 @@ final class CallerView {
         Catalog catalog = cluster.node(node).catalog();
         if (catalog != catalogs[node]) {
             catalogs[node] = catalog;
-            isInRoutes[node] =
+            isSelected[node] =
                     catalog.services().stream()
-                            .flatMap(it -> Router.create().route(catalog, it).entries().stream())
+                            .flatMap(it -> Router.create().select(catalog, it).entries().stream())
                             .anyMatch(entry -> entry.node().address().equals(address));
         }
-        return isInRoutes[node];
+        return isSelected[node];
     }
 }

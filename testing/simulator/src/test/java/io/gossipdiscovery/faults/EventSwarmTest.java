@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 
 /**
  * Publishes events in many small clusters with random faults. The simulator fails if a node gets an
- * event twice or in the wrong order, or a question twice.
+ * event twice or in the wrong order, or a query twice.
  */
 @Tag("slow")
 class EventSwarmTest {
@@ -169,7 +169,7 @@ class EventSwarmTest {
                         if (next == 0 && node > 1) {
                             cluster.leave(node);
                         } else if (next == 1) {
-                            cluster.ask(node, new byte[bytes], Duration.ofSeconds(20));
+                            cluster.query(node, new byte[bytes], Duration.ofSeconds(20));
                         }
                     });
         }

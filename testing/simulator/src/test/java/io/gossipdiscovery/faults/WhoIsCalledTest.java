@@ -157,7 +157,7 @@ class WhoIsCalledTest {
 
     /** Returns the ids of the instances that node 0 calls. */
     private static List<String> called(SimCluster cluster) {
-        return Router.create().route(cluster.node(0).catalog(), "stock").instances().stream()
+        return Router.create().select(cluster.node(0).catalog(), "stock").instances().stream()
                 .map(Instance::id)
                 .toList();
     }

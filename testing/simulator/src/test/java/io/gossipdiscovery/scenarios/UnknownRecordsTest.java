@@ -14,7 +14,7 @@ import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.SiteLink;
@@ -71,13 +71,13 @@ class UnknownRecordsTest {
         IntStream.range(0, LATE_READER).forEach(cluster::start);
 
         IntStream.range(0, 40).forEach(i -> written.add(i + "x".repeat(100)));
-        announceAndAwait(cluster);
+        registerAndAwait(cluster);
         cluster.runFor(Duration.ofSeconds(10));
 
         carriers.clear();
         written.set(3, "changed");
         written.remove(39);
-        announceAndAwait(cluster);
+        registerAndAwait(cluster);
         assertThat(carriers).containsExactly(Rumor.MetadataDelta.class);
 
         cluster.start(LATE_READER);
@@ -87,7 +87,7 @@ class UnknownRecordsTest {
         assertThat(cluster.node(SEED).rejections()).isZero();
     }
 
-    private void announceAndAwait(SimCluster cluster) {
+    private void registerAndAwait(SimCluster cluster) {
         cluster.setInstances(WRITER, List.of(Scenario.instance("parcels-1")));
         cluster.runUntil(() -> written.equals(read.get(SimAddresses.of(READER))), LIMIT);
     }
@@ -104,9 +104,11 @@ class UnknownRecordsTest {
         return new SwimProtocol(self, config, random, outbox, listener) {
             @Override
             protected List<MetadataRecord> records(
-                    List<Instance> instances, List<HeldInstance> held, List<SiteLink> links) {
+                    List<Instance> instances,
+                    List<ExternalInstance> external,
+                    List<SiteLink> links) {
                 List<MetadataRecord> records =
-                        new ArrayList<>(super.records(instances, held, links));
+                        new ArrayList<>(super.records(instances, external, links));
                 for (int i = 0; i < written.size(); i++) {
                     byte[] value = written.get(i).getBytes(StandardCharsets.UTF_8);
                     records.add(new MetadataRecord(new RecordKey(KIND, i), value, null));

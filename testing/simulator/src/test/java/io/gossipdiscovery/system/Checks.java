@@ -3,7 +3,7 @@ package io.gossipdiscovery.system;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.catalog.UnconfirmedInstances;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
@@ -65,13 +65,13 @@ final class Checks {
     private final World world;
     private final SimSite home;
     private final Faults faults;
-    private final ReportedRoutes reportedRoutes = new ReportedRoutes();
+    private final ReportedSelections reportedSelections = new ReportedSelections();
     private final Map<SimCaller, Map<String, Observed>> observed = new HashMap<>();
 
     /** The clients that each bridge has listed while discovery worked. */
     private final Map<SimBridge, Set<EurekaClient>> listedBefore = new HashMap<>();
 
-    private final Map<SimCaller, Duration> doubtedItselfAt = new HashMap<>();
+    private final Map<SimCaller, Duration> suspectedItselfAt = new HashMap<>();
     private boolean hasControl = true;
 
     /** When the views were last equal, or there was a known reason why they were not. */
@@ -90,8 +90,8 @@ final class Checks {
         /** When no instance last had more than twice the load that it has in the control. */
         Duration sharedAt;
 
-        /** Since when each candidate has been one for which nobody vouches. */
-        Map<Program, Duration> doubtedSince = Map.of();
+        /** Since when each candidate has been one that nobody confirms. */
+        Map<Program, Duration> unconfirmedSince = Map.of();
 
         /** For how many seconds with peers each unconfirmed instance has shown no sign of life. */
         Map<Program, Long> lifelessSeconds = new HashMap<>();
@@ -131,7 +131,7 @@ final class Checks {
         List<String> called = home.callers.stream().flatMap(it -> it.services().stream()).toList();
         for (NodeProcess process : home.processes) {
             if (process.isRunning()) {
-                reportedRoutes.check(world, process, called);
+                reportedSelections.check(world, process, called);
             }
         }
     }
@@ -199,9 +199,9 @@ final class Checks {
         Observed seen =
                 observed.computeIfAbsent(caller, any -> new HashMap<>())
                         .computeIfAbsent(service, any -> new Observed(world.now()));
-        Route route = caller.route(service);
+        Selection selection = caller.select(service);
         if (faults.isCalm(RECOVERY, Scope.values())) {
-            seen.control = programsOf(route.entries());
+            seen.control = programsOf(selection.entries());
         }
         if (faults.isActive(Scope.STANDBY)
                 || !seen.control.stream().allMatch(it -> world.serves(caller.process.host, it))) {
@@ -210,9 +210,9 @@ final class Checks {
         if (seen.control.stream().anyMatch(this::expiresByItsLease)) {
             seen.control = List.of();
         }
-        checkExpiry(caller, route, seen);
-        checkRemovals(caller, route, seen);
-        checkLoad(caller, route, seen);
+        checkExpiry(caller, selection, seen);
+        checkRemovals(caller, selection, seen);
+        checkLoad(caller, selection, seen);
         checkRestrictions(caller, service, seen);
 
         Optional<Program> reached = caller.call(service);
@@ -225,14 +225,14 @@ final class Checks {
                 && !seen.control.isEmpty()
                 && reached.filter(it -> isExempt(caller.process.host, it)).isEmpty()) {
             throw world.violation(
-                    "Rule 1: a call of %s to %s has failed, but the control %s works. Route: %s, left out: %s %s"
+                    "Rule 1: a call of %s to %s has failed, but the control %s works. Selection: %s, left out: %s %s"
                             .formatted(
                                     caller.process,
                                     service,
                                     seen.control,
-                                    route,
-                                    route.leftOut().values(),
-                                    route.remoteLeftOut().values()));
+                                    selection,
+                                    selection.leftOut().values(),
+                                    selection.remoteLeftOut().values()));
         }
         if (hasPassed(FAILING, seen.succeededAt)
                 && reached.filter(it -> !it.isRunning()).isEmpty()
@@ -257,17 +257,17 @@ final class Checks {
     }
 
     /** The stated exception from rule 1: an instance without a sign of life expires. */
-    private void checkExpiry(SimCaller caller, Route route, Observed seen) {
+    private void checkExpiry(SimCaller caller, Selection selection, Observed seen) {
         boolean hasPeers =
                 caller.process.members().stream()
                         .skip(1)
                         .anyMatch(it -> it.status().isLive() && !it.isUnresponsive());
         long limit = UnconfirmedInstances.EXPIRY.toSeconds();
         Map<Program, Long> seconds = new HashMap<>();
-        for (Candidate<CatalogEntry> candidate : route.candidates()) {
+        for (Candidate<CatalogEntry> candidate : selection.candidates()) {
             CatalogEntry entry = candidate.instance();
             Program program = world.program(entry.instance().host());
-            if (!entry.isAnnounced()
+            if (!entry.isRegistered()
                     && (!entry.instance().canBeProbed()
                             || world.connect(caller.process.host, program.host())
                                     != Result.ACCEPTED)) {
@@ -287,56 +287,63 @@ final class Checks {
     }
 
     /** An instance has the capacity to take over the calls of one sibling, but not more. */
-    private void checkLoad(SimCaller caller, Route route, Observed seen) {
+    private void checkLoad(SimCaller caller, Selection selection, Observed seen) {
         if (!hasControl
-                || route.failover().isPresent()
-                || 2 * route.entries().size() >= seen.control.size()) {
+                || selection.failover().isPresent()
+                || 2 * selection.entries().size() >= seen.control.size()) {
             seen.sharedAt = world.now();
         } else if (hasPassed(OVERLOAD, seen.sharedAt)) {
             throw world.violation(
                     "Rule 1: %s overloads %s, but the control has %s. Left out: %s"
                             .formatted(
-                                    caller.process, route, seen.control, route.leftOut().values()));
+                                    caller.process,
+                                    selection,
+                                    seen.control,
+                                    selection.leftOut().values()));
         }
     }
 
     /** The opposite of rule 1: an instance that has really ended loses its calls. */
-    private void checkRemovals(SimCaller caller, Route route, Observed seen) {
-        Map<Program, Duration> doubted = new HashMap<>();
-        for (Candidate<CatalogEntry> candidate : route.candidates()) {
+    private void checkRemovals(SimCaller caller, Selection selection, Observed seen) {
+        Map<Program, Duration> unconfirmed = new HashMap<>();
+        for (Candidate<CatalogEntry> candidate : selection.candidates()) {
             CatalogEntry entry = candidate.instance();
             Program program = world.program(entry.instance().host());
             if (entry.state().mayHaveStopped()) {
-                doubted.put(program, seen.doubtedSince.getOrDefault(program, world.now()));
+                unconfirmed.put(program, seen.unconfirmedSince.getOrDefault(program, world.now()));
             }
             if (program.endedAt != null
                     && entry.instance().canBeProbed()
                     && isOverdue(
-                            caller, program, program.endedAt, doubted.get(program), candidate)) {
+                            caller,
+                            program,
+                            program.endedAt,
+                            unconfirmed.get(program),
+                            candidate)) {
                 throw world.violation(
                         "Opposite of rule 1: %s still has %s as %s, %s"
                                 .formatted(caller.process, program, candidate.priority(), entry));
             }
         }
-        seen.doubtedSince = doubted;
+        seen.unconfirmedSince = unconfirmed;
     }
 
     private boolean isOverdue(
             SimCaller caller,
             Program ended,
             Duration endedAt,
-            @Nullable Duration doubtedSince,
+            @Nullable Duration unconfirmedSince,
             Candidate<CatalogEntry> candidate) {
-        if (doubtedSince != null) {
+        if (unconfirmedSince != null) {
             // The caller checks this instance itself, whatever else is broken.
-            Duration checkedSince = Collections.max(List.of(doubtedSince, endedAt));
+            Duration checkedSince = Collections.max(List.of(unconfirmedSince, endedAt));
             Duration closedUntil = ended.reusedAt != null ? ended.reusedAt : world.now();
-            if (mayDoubtItself(caller, ended)) {
-                doubtedItselfAt.put(caller, world.now());
+            if (maySuspectItself(caller, ended)) {
+                suspectedItselfAt.put(caller, world.now());
             }
             // The failures until then do not count, so the last one of many needs a further check.
             return closedUntil.minus(checkedSince).compareTo(REMOVAL) > 0
-                    && hasPassed(REMOVAL, doubtedItselfAt.getOrDefault(caller, Duration.ZERO));
+                    && hasPassed(REMOVAL, suspectedItselfAt.getOrDefault(caller, Duration.ZERO));
         }
         Duration limit = ended.port == Result.NO_REPLY ? CRASH_REMOVAL : REMOVAL;
         return candidate.priority() != Priority.LAST_RESORT
@@ -348,7 +355,7 @@ final class Checks {
     }
 
     /** One observer may not remove many instances at once, so it keeps them if many fail for it. */
-    private boolean mayDoubtItself(SimCaller caller, Program ended) {
+    private boolean maySuspectItself(SimCaller caller, Program ended) {
         Catalog catalog = caller.process.catalog();
         long failingAlike =
                 caller.services().stream()
@@ -488,7 +495,7 @@ final class Checks {
             }
         }
         List<CatalogEntry> candidates =
-                caller.route(name).candidates().stream()
+                caller.select(name).candidates().stream()
                         .map(Candidate::instance)
                         .filter(it -> !isExempt(caller.process.host, it))
                         .toList();

@@ -1,11 +1,11 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
-import io.gossipdiscovery.catalog.HeldInstances;
+import io.gossipdiscovery.catalog.ExternalInstances;
 import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
-import io.gossipdiscovery.internal.catalog.HeldInstanceClaims;
-import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.catalog.LocalExternalInstances;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.internal.node.CatalogDriver;
@@ -13,8 +13,8 @@ import io.gossipdiscovery.internal.node.JoinTracker;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
-import io.gossipdiscovery.model.HeldInstance;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalInstance;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
@@ -38,10 +38,10 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * One process with a node. It connects the protocol, the catalog and the held instances as a real
- * node does, and its timers stand still while it is paused.
+ * One process with a node. It connects the protocol, the catalog and the external instances as a
+ * real node does, and its timers stand still while it is paused.
  */
-final class NodeProcess implements ClusterNode, HeldInstances, Scheduler, CatalogDriver.Host {
+final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, CatalogDriver.Host {
     private static final long SLOW_TICK_MILLIS = 1000;
 
     final World world;
@@ -53,7 +53,7 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler, Catalo
 
     private final SimNode node;
     private final CatalogDriver driver = new CatalogDriver(this);
-    private final HeldInstanceClaims claims = new HeldInstanceClaims(RecordCodec::size);
+    private final LocalExternalInstances registered = new LocalExternalInstances(RecordCodec::size);
     private final Map<String, SiteLink> links = new TreeMap<>();
     private final Map<ProblemKind, Optional<String>> problems = new HashMap<>();
     private final List<Runnable> watchers = new ArrayList<>();
@@ -75,7 +75,7 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler, Catalo
         node.listen(driver);
         node.listen(new RunAfterChanges());
         driver.run(nanoTime());
-        every(SLOW_TICK_MILLIS, () -> announceIf(claims.expire(nanoTime())));
+        every(SLOW_TICK_MILLIS, () -> announceIf(registered.expire(nanoTime())));
         every(SLOW_TICK_MILLIS, this::run); // a real node wakes up for each probe
     }
 
@@ -161,7 +161,7 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler, Catalo
         driver.run(nanoTime());
     }
 
-    List<PortChecks.NamedBalancer> balancers() {
+    List<PortCheckScheduler.NamedBalancer> balancers() {
         return driver.balancers();
     }
 
@@ -183,12 +183,12 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler, Catalo
     }
 
     @Override
-    public void start(PortChecks.Check check) {
+    public void start(PortCheckScheduler.Check check) {
         String to = check.target().host();
-        if (check instanceof PortChecks.InstanceCheck it) {
+        if (check instanceof PortCheckScheduler.InstanceCheck it) {
             probe(
                     to,
-                    PortChecks.TIMEOUT,
+                    PortCheckScheduler.TIMEOUT,
                     result -> {
                         if (result == Result.ACCEPTED) {
                             acceptedChecks.merge(to, 1, Integer::sum);
@@ -196,7 +196,7 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler, Catalo
                         driver.checked(it, result, nanoTime());
                         runSoon();
                     });
-        } else if (check instanceof PortChecks.BalancerCheck it) {
+        } else if (check instanceof PortCheckScheduler.BalancerCheck it) {
             connect(
                     to,
                     TcpProbe.USUAL_TIMEOUT,
@@ -217,7 +217,7 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler, Catalo
     @Override
     public void published(CatalogSnapshot before, CatalogSnapshot after) {
         if (before != after) {
-            announceIf(claims.dropOutdated(after, self()));
+            announceIf(registered.dropOutdated(after, self()));
             watchers.forEach(Runnable::run);
         }
     }
@@ -229,9 +229,9 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler, Catalo
                     0,
                     () -> {
                         isAnnouncing = false;
-                        world.cluster.setHeld(
+                        world.cluster.setExternal(
                                 index,
-                                List.copyOf(claims.announced()),
+                                List.copyOf(registered.records()),
                                 List.copyOf(links.values()));
                     });
         }
@@ -284,7 +284,7 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler, Catalo
     }
 
     @Override
-    public HeldInstances held() {
+    public ExternalInstances externalInstances() {
         return this;
     }
 
@@ -315,28 +315,28 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler, Catalo
 
     /** Only a client that is also a member needs these, and the model has none. */
     @Override
-    public List<Instance> endedInstances() {
+    public List<Instance> terminatedInstances() {
         return List.of();
     }
 
     @Override
-    public void hold(Instance instance, Holding holding) {
-        announceIf(claims.hold(instance, holding, driver.catalog(), self()));
+    public void register(Instance instance, ExternalState state) {
+        announceIf(registered.register(instance, state, driver.catalog(), self()));
     }
 
     @Override
     public void release(Instance.Key key) {
-        announceIf(claims.release(key));
+        announceIf(registered.release(key));
     }
 
     @Override
-    public void withdraw(Instance.Key key) {
-        announceIf(claims.withdraw(key, driver.catalog(), self(), nanoTime()));
+    public void deregister(Instance.Key key) {
+        announceIf(registered.deregister(key, driver.catalog(), self(), nanoTime()));
     }
 
     @Override
     public Optional<Instance> get(Instance.Key key) {
-        return claims.get(key, driver.catalog(), self());
+        return registered.get(key, driver.catalog(), self());
     }
 
     @Override
@@ -353,9 +353,9 @@ final class NodeProcess implements ClusterNode, HeldInstances, Scheduler, Catalo
 
     @Override
     public List<Instance> all() {
-        return claims.announced().stream()
-                .filter(it -> !it.isWithdrawn())
-                .map(HeldInstance::instance)
+        return registered.records().stream()
+                .filter(it -> !it.isDeregistered())
+                .map(ExternalInstance::instance)
                 .toList();
     }
 

@@ -44,23 +44,23 @@ final class SimBridge {
 
     /** Returns whether Eureka's clients get an instance from this bridge with the status UP. */
     boolean lists(Program program) {
-        return process.catalog().route(program.service()).instances().stream()
+        return process.catalog().select(program.service()).instances().stream()
                 .anyMatch(it -> it.host().equals(program.host()));
     }
 
     @Override
     public String toString() {
         List<Member> members = process.members();
-        return "the bridge %s knows %s, and holds %s"
+        return "the bridge %s knows %s, and has registered %s"
                 .formatted(
                         process,
                         members.stream()
                                 .skip(1)
                                 .map(it -> it.id().address().host() + " " + it.status())
                                 .toList(),
-                        members.get(0).held().stream()
-                                .filter(it -> !it.isWithdrawn())
-                                .map(it -> it.instance().host() + " " + it.holding())
+                        members.get(0).externalInstances().stream()
+                                .filter(it -> !it.isDeregistered())
+                                .map(it -> it.instance().host() + " " + it.state())
                                 .toList());
     }
 }

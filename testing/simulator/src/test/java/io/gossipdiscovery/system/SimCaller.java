@@ -1,14 +1,14 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
-import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.report.ProblemTracker;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 
@@ -27,7 +27,7 @@ final class SimCaller {
     private final World world;
     private final ProblemTracker tracker;
     private final Map<String, Balancer<CatalogEntry>> balancers = new LinkedHashMap<>();
-    private final Map<String, Route> routes = new LinkedHashMap<>();
+    private final Map<String, Selection> selections = new LinkedHashMap<>();
 
     SimCaller(NodeProcess process, List<String> services) {
         this.process = process;
@@ -41,7 +41,7 @@ final class SimCaller {
                             Balancer.DEFAULT_EJECTION_TIME,
                             true);
             balancers.put(service, balancer);
-            process.balancers().add(new PortChecks.NamedBalancer(service, balancer));
+            process.balancers().add(new PortCheckScheduler.NamedBalancer(service, balancer));
         }
     }
 
@@ -49,8 +49,8 @@ final class SimCaller {
         return balancers.keySet();
     }
 
-    Route route(String service) {
-        return process.catalog().route(service);
+    Selection select(String service) {
+        return process.catalog().select(service);
     }
 
     /** Returns what the page, the log, health and the meters would show now. */
@@ -61,9 +61,9 @@ final class SimCaller {
     /** Makes a call. Returns the program whose port has accepted it, or empty if none has. */
     Optional<Program> call(String service) {
         Balancer<CatalogEntry> balancer = Objects.requireNonNull(balancers.get(service));
-        Route route = route(service);
-        if (routes.put(service, route) != route) {
-            balancer.update(route.candidates(), process.nanoTime());
+        Selection selection = select(service);
+        if (selections.put(service, selection) != selection) {
+            balancer.update(selection.candidates(), process.nanoTime());
         }
         List<Target> tried = new ArrayList<>();
         Optional<Program> reached = attempt(balancer, tried);

@@ -72,7 +72,7 @@ final class SimLinkNode implements LinkNetwork {
     }
 
     @Override
-    public void lookUp(String party, String host, Consumer<List<InetAddress>> listener) {
+    public void lookUp(String tenant, String host, Consumer<List<InetAddress>> listener) {
         SimSite site = Objects.requireNonNull(world.names.get(host.replace(".test", "")));
         List<InetAddress> addresses =
                 site.linkNodes.stream()

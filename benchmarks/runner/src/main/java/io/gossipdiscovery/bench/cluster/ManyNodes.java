@@ -73,7 +73,7 @@ final class ManyNodes {
             case "await" -> await(Integer.parseInt(command[1]));
             case "catalog" ->
                     nodes.stream()
-                            .mapToInt(node -> node.route(SERVICE).entries().size())
+                            .mapToInt(node -> node.select(SERVICE).entries().size())
                             .min()
                             .orElseThrow();
             case "counter" ->

@@ -115,7 +115,9 @@ public final class RunningBridge implements Bridge {
                 (api, address) ->
                         log.info("The bridge serves {} at {}", api, ServerPorts.text(address)));
         security.start(revoke);
-        context.node().held().announce(ProblemKind.BRIDGE_OPEN, security.openProblem());
+        context.node()
+                .externalInstances()
+                .announce(ProblemKind.BRIDGE_OPEN, security.openProblem());
         BackgroundLog.flush();
     }
 
@@ -193,10 +195,11 @@ public final class RunningBridge implements Bridge {
         subscriptions.forEach(Subscription::close);
         thread.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
                 .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
-        // Withdraw the problems that this bridge has reported to the cluster, but only on the first
+        // Clear the problems that this bridge has reported to the cluster, but only on the first
         // close(). A later call could erase the reports of a new bridge on the same node.
         if (!isClosed.getAndSet(true)) {
-            PROBLEMS.forEach(kind -> context.node().held().announce(kind, Optional.empty()));
+            PROBLEMS.forEach(
+                    kind -> context.node().externalInstances().announce(kind, Optional.empty()));
         }
     }
 }

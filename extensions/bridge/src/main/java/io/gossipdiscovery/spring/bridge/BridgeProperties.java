@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.bridge;
 
 import io.gossipdiscovery.bridge.internal.TextSettings;
-import io.gossipdiscovery.spring.spi.FileSetting;
+import io.gossipdiscovery.spring.spi.FileProperty;
 
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -36,7 +36,7 @@ public final class BridgeProperties {
     public static String text(Binder binder, String name) {
         String value = binder.bind(name, String.class).orElseGet(() -> "");
         boolean isFile = name.endsWith("-file") || name.contains(".tls-");
-        return isFile ? FileSetting.toPath(name, value) : value;
+        return isFile ? FileProperty.toPath(name, value) : value;
     }
 
     /** Returns the items of a list property, separated by commas. */

@@ -15,7 +15,7 @@ import java.util.Optional;
  * Starts the application's bridge right after its node, and stops it right before the node leaves.
  * So the bridge also serves while the application starts and drains.
  *
- * <p>Each start reads the settings again. Thread-safe.
+ * <p>Each start reads the properties again. Thread-safe.
  */
 final class GossipBridge implements SmartLifecycle, AutoCloseable {
     private final NodeLifecycle node;
@@ -35,7 +35,7 @@ final class GossipBridge implements SmartLifecycle, AutoCloseable {
     /**
      * Opens the ports.
      *
-     * @throws BridgeSettingException if a setting is wrong. The message names the property
+     * @throws BridgeSettingException if a property is wrong. The message names the property
      */
     @Override
     public synchronized void start() {

@@ -10,7 +10,7 @@ import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -92,7 +92,7 @@ class GossipBridgeTest {
     }
 
     @Test
-    void oneSettingMakesABridgeThatFollowsTheContext() throws IOException {
+    void onePropertyMakesABridgeThatFollowsTheContext() throws IOException {
         InetSocketAddress second;
         try (var context = start(BRIDGE + "prometheus=0", "spring.main.lazy-initialization=true")) {
             Bridge first = bridge(context);
@@ -116,7 +116,7 @@ class GossipBridgeTest {
     }
 
     @Test
-    void whatTheApplicationHoldsIsNotDrainedAndOutlivesIt() throws InterruptedException {
+    void anExternalInstanceIsNotDrainedAndOutlivesTheApplication() throws InterruptedException {
         try (GossipDiscovery other = RunningNode.start(NodeConfig.local())) {
             try (var context =
                     start(
@@ -125,18 +125,18 @@ class GossipBridgeTest {
                             "gossip.discovery.registration.port=8080",
                             "gossip.discovery.shutdown.drain=100ms")) {
                 GossipDiscovery node = context.getBean(GossipNode.class).discovery();
-                node.held()
-                        .hold(
+                node.externalInstances()
+                        .register(
                                 Instance.of("old", "old-1", "127.0.0.1", 9)
                                         .withMetadata(Map.of(Instance.PROBE, "false")),
-                                Holding.ELSEWHERE);
+                                ExternalState.ELSEWHERE);
                 node.joined().join();
                 node.awaitVisible(1, Duration.ofMinutes(1)).join();
             }
             CountDownLatch orphaned = new CountDownLatch(1);
             other.watch(
                     catalog -> {
-                        if (catalog.all("old").stream().anyMatch(entry -> !entry.isAnnounced())) {
+                        if (catalog.all("old").stream().anyMatch(entry -> !entry.isRegistered())) {
                             orphaned.countDown();
                         }
                     });
@@ -153,7 +153,7 @@ class GossipBridgeTest {
                 "eureka=0.0.0.0:0|Set gossip.discovery.bridge.token-file",
                 "tokens-file=a|gossip.discovery.bridge.tokens-file"
             })
-    void aWrongSettingIsNamed(String setting, String message, CapturedOutput output) {
+    void aWrongPropertyIsNamed(String setting, String message, CapturedOutput output) {
         assertThatThrownBy(() -> start(BRIDGE + setting).close()).hasStackTraceContaining(message);
 
         assertThat(output).containsSubsequence("APPLICATION FAILED TO START", message);
@@ -197,7 +197,7 @@ class GossipBridgeTest {
     }
 
     @Test
-    void theMetadataDescribesExactlyTheSettings() throws IOException {
+    void theMetadataDescribesExactlyTheProperties() throws IOException {
         String json =
                 Files.readString(
                         Path.of("src/main/resources/META-INF/spring-configuration-metadata.json"));

@@ -3,7 +3,7 @@ package io.gossipdiscovery.cli.internal;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.report.Query;
+import io.gossipdiscovery.internal.report.ReadOnlyRequest;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 
@@ -58,8 +58,8 @@ public final class ClusterClient {
         return config;
     }
 
-    /** A question to one node. */
-    public interface Question<T> {
+    /** A request to one node. */
+    public interface Query<T> {
         T ask(NodeClient reader, Address node) throws IOException;
     }
 
@@ -110,14 +110,14 @@ public final class ClusterClient {
     private ClusterView view(Address node, boolean isSeed, Optional<String> service)
             throws NoAnswerException {
         try {
-            Query.Routes query = new Query.Routes(service);
+            ReadOnlyRequest.Selections request = new ReadOnlyRequest.Selections(service);
             return isSeed
                     ? new ClusterView(
                             node,
                             reader.membersOfSeed(node),
-                            reader.querySeed(node, query).catalog())
+                            reader.querySeed(node, request).catalog())
                     : new ClusterView(
-                            node, reader.members(node), reader.query(node, query).catalog());
+                            node, reader.members(node), reader.request(node, request).catalog());
         } catch (NodeClient.VersionConflictException | NodeClient.WrongNodeException e) {
             throw new NoAnswerException(e.getMessage() + ".", e);
         } catch (IOException e) {
@@ -126,13 +126,13 @@ public final class ClusterClient {
     }
 
     /** Asks several nodes at the same time. Leaves out those that do not answer. */
-    public <T> SortedMap<Address, T> ask(Collection<Address> nodes, Question<T> question)
+    public <T> SortedMap<Address, T> ask(Collection<Address> nodes, Query<T> query)
             throws InterruptedException {
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         try {
             Map<Address, Future<T>> pending = new TreeMap<>();
             for (Address node : nodes) {
-                pending.put(node, threads.submit(() -> question.ask(reader, node)));
+                pending.put(node, threads.submit(() -> query.ask(reader, node)));
             }
             SortedMap<Address, T> answers = new TreeMap<>();
             for (Map.Entry<Address, Future<T>> entry : pending.entrySet()) {

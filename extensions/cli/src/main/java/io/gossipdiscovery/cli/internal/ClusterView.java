@@ -3,7 +3,7 @@ package io.gossipdiscovery.cli.internal;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.catalog.ClientView;
@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 /**
  * What one node knows about the cluster.
  *
- * @param catalog the node's own catalog, with the routes that it has computed
+ * @param catalog the node's own catalog, with the selections that it has computed
  */
 public record ClusterView(Address node, List<Member> members, Catalog catalog) {
 
@@ -43,16 +43,16 @@ public record ClusterView(Address node, List<Member> members, Catalog catalog) {
                 .toList();
     }
 
-    /** Returns the instances of a route except for last resorts that may have stopped. */
-    public static List<CatalogEntry> replying(Route route) {
-        return route.entries().stream()
-                .filter(it -> !route.isLastResort() || !it.state().mayHaveStopped())
+    /** Returns the instances of a selection except for last resorts that may have stopped. */
+    public static List<CatalogEntry> replying(Selection selection) {
+        return selection.entries().stream()
+                .filter(it -> !selection.isLastResort() || !it.state().mayHaveStopped())
                 .toList();
     }
 
-    /** Returns whether a route leads to an instance that replies, without failing over. */
-    public static boolean isCalledHere(Route route) {
-        return route.failover().isEmpty() && !replying(route).isEmpty();
+    /** Returns whether a selection has an instance that replies, without failing over. */
+    public static boolean isCalledHere(Selection selection) {
+        return selection.failover().isEmpty() && !replying(selection).isEmpty();
     }
 
     /** Returns whether the service has instances, and none of them replies. */
@@ -66,9 +66,9 @@ public record ClusterView(Address node, List<Member> members, Catalog catalog) {
      * working, but instances in other sites that only take failover calls do not.
      */
     public static boolean isDown(Catalog catalog, String service) {
-        Route route = catalog.route(service);
-        return !isCalledHere(route)
-                && route.leftOut().entrySet().stream()
+        Selection selection = catalog.select(service);
+        return !isCalledHere(selection)
+                && selection.leftOut().entrySet().stream()
                         .noneMatch(
                                 it ->
                                         it.getValue() == InstanceState.NO_PORT
@@ -80,9 +80,9 @@ public record ClusterView(Address node, List<Member> members, Catalog catalog) {
      * failing over.
      */
     public static Optional<String> failoverText(Catalog catalog, String service) {
-        Route route = catalog.route(service);
-        String how = route.isLastResort() ? " as a last resort" : "";
-        return route.failover().map(it -> service + ": " + it.text() + how);
+        Selection selection = catalog.select(service);
+        String how = selection.isLastResort() ? " as a last resort" : "";
+        return selection.failover().map(it -> service + ": " + it.text() + how);
     }
 
     /** Returns the names of all imported services, such as {@code orders--west}. */
@@ -115,13 +115,13 @@ public record ClusterView(Address node, List<Member> members, Catalog catalog) {
     }
 
     /**
-     * Finds a local instance that a bridge or an agent announces on behalf of another process, by
+     * Finds a local instance that a bridge or an agent registers on behalf of another process, by
      * its id, name or address.
      */
-    public Optional<CatalogEntry> findHeld(String text) {
+    public Optional<CatalogEntry> findExternal(String text) {
         return catalog.services().stream()
                 .flatMap(service -> catalog.all(service).stream())
-                .filter(entry -> entry.isHeld() && entry.site().isEmpty())
+                .filter(entry -> entry.isExternal() && entry.site().isEmpty())
                 .filter(entry -> isNamed(entry.instance(), text))
                 .findFirst();
     }
@@ -163,13 +163,13 @@ public record ClusterView(Address node, List<Member> members, Catalog catalog) {
             if (!catalog.remote(service).isEmpty()) {
                 facts.put(
                         "service " + service,
-                        catalog.route(service)
+                        catalog.select(service)
                                 .failover()
                                 .map(Failover::text)
                                 .orElse("no calls leave this site"));
             }
             for (CatalogEntry entry : catalog.all(service)) {
-                // For an instance of another site, use the status that it has announced, even if
+                // For an instance of another site, use the status that it has reported, even if
                 // that site is disconnected. A lost link then shows up as one change, rather than
                 // as one change per instance.
                 String status =

@@ -33,8 +33,8 @@ import java.util.concurrent.FutureTask;
 import java.util.function.IntFunction;
 
 /**
- * While one party floods a port or fills the agent, a {@link Witness} uses all ports, and the agent
- * has the heap that the guide recommends. {@code -Dflood.connections=20000} makes the floods
+ * While one tenant floods a port or fills the agent, a {@link Witness} uses all ports, and the
+ * agent has the heap that the guide recommends. {@code -Dflood.connections=20000} makes the floods
  * larger.
  */
 @Tag("slow")
@@ -69,7 +69,7 @@ class FloodIT {
     }
 
     @Test
-    void noPartyCanTakeMoreThanItsShare() throws Exception {
+    void noTenantCanTakeMoreThanItsShare() throws Exception {
         agent = new AgentProcess(folder, HEAP, member.self().address());
         try (Witness witness = new Witness(agent, member)) {
             witness.useAllPorts();

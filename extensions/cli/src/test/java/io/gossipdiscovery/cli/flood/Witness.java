@@ -94,7 +94,7 @@ final class Witness implements AutoCloseable {
                 .atMost(LIMIT)
                 .until(
                         () ->
-                                node.route(service).instances().stream()
+                                node.select(service).instances().stream()
                                         .anyMatch(it -> it.id().equals(id)));
     }
 

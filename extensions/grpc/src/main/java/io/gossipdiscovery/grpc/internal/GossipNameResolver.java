@@ -110,7 +110,7 @@ final class GossipNameResolver extends NameResolver {
 
     private ResolvedInstances lookUp() {
         try {
-            return ResolvedInstances.of(source.route(service));
+            return ResolvedInstances.of(source.select(service));
         } catch (Throwable e) { // a filter may throw anything
             return ResolvedInstances.none("The lookup failed: " + e, false);
         }

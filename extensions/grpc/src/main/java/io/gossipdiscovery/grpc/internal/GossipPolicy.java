@@ -3,7 +3,7 @@ package io.gossipdiscovery.grpc.internal;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Target;
-import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.routing.Candidate;
@@ -112,9 +112,9 @@ final class GossipPolicy extends LoadBalancer {
             watches =
                     List.of(
                             running.diagnostics()
-                                    .add(new PortChecks.NamedBalancer(service, unaryCalls)),
+                                    .add(new PortCheckScheduler.NamedBalancer(service, unaryCalls)),
                             running.diagnostics()
-                                    .add(new PortChecks.NamedBalancer(service, streams)));
+                                    .add(new PortCheckScheduler.NamedBalancer(service, streams)));
         }
     }
 

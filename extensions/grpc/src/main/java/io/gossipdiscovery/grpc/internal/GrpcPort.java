@@ -14,7 +14,7 @@ public final class GrpcPort {
 
     private GrpcPort() {}
 
-    /** Returns the port, or 0 if the instance announces none or an invalid one. */
+    /** Returns the port, or 0 if the instance registers none or an invalid one. */
     static int of(Instance instance) {
         String given = instance.metadata().get(KEY);
         if (given == null) {
@@ -25,7 +25,7 @@ public final class GrpcPort {
     }
 
     /**
-     * Returns a copy of the instance that announces a gRPC server at the given port. An existing
+     * Returns a copy of the instance that registers a gRPC server at the given port. An existing
      * gRPC port is not overwritten.
      */
     public static Instance addTo(Instance instance, int port, boolean hasTls) {

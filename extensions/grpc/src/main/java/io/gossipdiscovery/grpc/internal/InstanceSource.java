@@ -2,7 +2,7 @@ package io.gossipdiscovery.grpc.internal;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
@@ -75,10 +75,10 @@ public final class InstanceSource {
     }
 
     /**
-     * Returns the current route of a service. This may block, and propagates exceptions thrown by
-     * filters.
+     * Returns the current selection of a service. This may block, and propagates exceptions thrown
+     * by filters.
      */
-    Route route(String service) {
-        return router.route(catalog.apply(service), service);
+    Selection select(String service) {
+        return router.select(catalog.apply(service), service);
     }
 }

@@ -2,7 +2,7 @@ package io.gossipdiscovery.grpc.internal;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
@@ -53,13 +53,13 @@ record ResolvedInstances(
                 true);
     }
 
-    /** Resolves the instances of a route to socket addresses. Blocks during DNS lookups. */
-    static ResolvedInstances of(Route route) {
-        Set<CatalogEntry> listed = new HashSet<>(route.entries());
+    /** Resolves the instances of a selection to socket addresses. Blocks during DNS lookups. */
+    static ResolvedInstances of(Selection selection) {
+        Set<CatalogEntry> listed = new HashSet<>(selection.entries());
         List<EquivalentAddressGroup> groups = new ArrayList<>();
         List<Candidate<EquivalentAddressGroup>> candidates = new ArrayList<>();
         List<String> reasons = new ArrayList<>();
-        for (Candidate<CatalogEntry> candidate : route.candidates()) {
+        for (Candidate<CatalogEntry> candidate : selection.candidates()) {
             Instance instance = candidate.instance().instance();
             try {
                 EquivalentAddressGroup group = lookUp(instance);
@@ -79,7 +79,7 @@ record ResolvedInstances(
             return new ResolvedInstances(
                     groups.stream().distinct().toList(), candidates, "", isComplete);
         }
-        for (var leftOut : List.of(route.leftOut(), route.remoteLeftOut())) {
+        for (var leftOut : List.of(selection.leftOut(), selection.remoteLeftOut())) {
             leftOut.forEach((entry, reason) -> reasons.add(explain(entry.instance(), reason)));
         }
         return none(
@@ -102,7 +102,7 @@ record ResolvedInstances(
                 + ": "
                 + (GrpcPort.of(instance) > 0
                         ? reason.text()
-                        : "it announces no gRPC port (metadata "
+                        : "it registers no gRPC port (metadata "
                                 + GrpcPort.KEY
                                 + ", or scheme grpc)");
     }

@@ -12,7 +12,7 @@ import java.time.Duration;
 /**
  * Moves gRPC servers to the lifecycle phase {@link RegisteredServer#PHASE}, so that they stop only
  * after callers have moved to other instances. Spring gRPC would stop them first, and has no
- * setting to change that.
+ * property to change that.
  */
 final class ServerPhasePostProcessor implements BeanPostProcessor {
     private static final Logger log = LoggerFactory.getLogger(ServerPhasePostProcessor.class);

@@ -134,7 +134,7 @@ class SpringGrpcTest {
     }
 
     @Test
-    void aPortFromTheSettingsWins() {
+    void aPortFromThePropertiesWins() {
         ConfigurableApplicationContext mapped =
                 server(
                         cluster,

@@ -23,7 +23,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
 /**
- * Merges the instances of another registry with those of gossip, and logs which settings of that
+ * Merges the instances of another registry with those of gossip, and logs which properties of that
  * registry must be copied or can be removed.
  *
  * @since 0.1.0
@@ -59,10 +59,10 @@ public final class GossipMigrationAutoConfiguration {
         return new SharedInstanceId(environment);
     }
 
-    @Bean("gossip.leftoverSettingsLog")
+    @Bean("gossip.leftoverPropertiesLog")
     @ConditionalOnMissingBean
-    LeftoverSettingsLog gossipLeftoverSettingsLog(Environment environment) {
-        return new LeftoverSettingsLog(environment);
+    LeftoverPropertiesLog gossipLeftoverPropertiesLog(Environment environment) {
+        return new LeftoverPropertiesLog(environment);
     }
 
     @Configuration(proxyBeanMethods = false)

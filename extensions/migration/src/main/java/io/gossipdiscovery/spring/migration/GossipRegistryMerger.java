@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.migration;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.Instance;
@@ -127,12 +127,12 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
     }
 
     InstanceMatcher awaitMatcher(String service) {
-        Route route = listing.route(node.awaitCatalog(service), service);
+        Selection selection = listing.select(node.awaitCatalog(service), service);
         InstanceMatcher last = matchers.get(service);
-        if (last != null && last.route == route) {
+        if (last != null && last.selection == selection) {
             return last;
         }
-        InstanceMatcher next = new InstanceMatcher(service, route);
+        InstanceMatcher next = new InstanceMatcher(service, selection);
         matchers.put(service, next);
         return next;
     }

@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.migration;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Candidate;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * Merges the instances that gossip knows with those of another registry, such as Eureka, without
  * duplicates. Thread-safe.
  *
- * <p>An instance is excluded if gossip's {@link Route} leaves it out, or if gossip has recently
+ * <p>An instance is excluded if gossip's {@link Selection} leaves it out, or if gossip has recently
  * seen it stop.
  *
  * <p>An instance is also excluded if it is configured to register with the other registry, but is
@@ -150,7 +150,7 @@ final class InstanceListMerger {
         private final Map<ServiceInstance, CatalogEntry> entries = new IdentityHashMap<>();
 
         private final Map<CatalogEntry, ServiceInstance> inBoth = new HashMap<>();
-        private final Set<CatalogEntry> inDoubt = new HashSet<>();
+        private final Set<CatalogEntry> unconfirmed = new HashSet<>();
         private final String service;
         private final InstanceMatcher matcher;
         private final long nowNanos;
@@ -183,7 +183,7 @@ final class InstanceListMerger {
                 }
                 inBoth.merge(match, their, (first, next) -> isSameProcess ? next : first);
                 vacancies += isStopping(match) ? 1 : 0;
-                if (isOnlyInDoubt(match, isSameProcess) && inDoubt.add(match)) {
+                if (isOnlyUnconfirmed(match, isSameProcess) && unconfirmed.add(match)) {
                     merged.add(their);
                 }
             }
@@ -193,7 +193,7 @@ final class InstanceListMerger {
         void addOurs(List<ServiceInstance> ours, @Nullable List<ServiceInstance> theirs) {
             boolean hasOthers = !merged.isEmpty();
             for (int i = 0; i < ours.size(); i++) {
-                CatalogEntry entry = matcher.route.entries().get(i);
+                CatalogEntry entry = matcher.selection.entries().get(i);
                 String id = SharedInstanceId.of(entry.instance());
                 ServiceInstance their = inBoth.get(entry);
                 if (entry.site().isPresent() || hasOthers && isStopping(entry)) {
@@ -230,8 +230,8 @@ final class InstanceListMerger {
 
         List<Candidate<ServiceInstance>> candidates() {
             Map<CatalogEntry, Candidate<CatalogEntry>> inGossip = new LinkedHashMap<>();
-            matcher.route.candidates().forEach(it -> inGossip.put(it.instance(), it));
-            inGossip.keySet().removeAll(inDoubt);
+            matcher.selection.candidates().forEach(it -> inGossip.put(it.instance(), it));
+            inGossip.keySet().removeAll(unconfirmed);
             List<Candidate<ServiceInstance>> all = new ArrayList<>();
             merged.forEach(it -> all.add(candidate(it, Priority.HEALTHY, inGossip)));
             standby.forEach(it -> all.add(candidate(it, Priority.STANDBY, inGossip)));
@@ -292,7 +292,7 @@ final class InstanceListMerger {
                 return;
             }
             for (int i = 0; i < ours.size(); i++) {
-                if (matcher.route.entries().get(i).site().isPresent()) {
+                if (matcher.selection.entries().get(i).site().isPresent()) {
                     merged.add(ours.get(i));
                 }
             }
@@ -303,11 +303,11 @@ final class InstanceListMerger {
 
         /**
          * Adds instances of another site, because the merged list contains no local instance. Uses
-         * the first site in the failover order that has healthy instances which the route does not
-         * call yet.
+         * the first site in the failover order that has healthy instances which the selection does
+         * not call yet.
          */
         private void addStandby() {
-            Map<CatalogEntry, InstanceState> remote = matcher.route.remoteLeftOut();
+            Map<CatalogEntry, InstanceState> remote = matcher.selection.remoteLeftOut();
             List<CatalogEntry> standby =
                     remote.keySet().stream()
                             .filter(it -> remote.get(it) == InstanceState.STANDBY)
@@ -357,8 +357,8 @@ final class InstanceListMerger {
          *       all application runners have finished.
          * </ul>
          */
-        private boolean isOnlyInDoubt(CatalogEntry entry, boolean isSameProcess) {
-            InstanceState reason = matcher.route.leftOut().get(entry);
+        private boolean isOnlyUnconfirmed(CatalogEntry entry, boolean isSameProcess) {
+            InstanceState reason = matcher.selection.leftOut().get(entry);
             return reason == InstanceState.DEAD
                     || reason == InstanceState.STARTING && isSameProcess;
         }

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.migration;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 
 import org.jspecify.annotations.Nullable;
@@ -21,26 +21,26 @@ final class InstanceMatcher {
     /** The service name that was looked up, which may have a site suffix. */
     final String name;
 
-    final Route route;
+    final Selection selection;
 
     /**
-     * The instances that gossip has selected for calls. They are those of {@link #route}, converted
-     * to {@link ServiceInstance} in the same order.
+     * The instances that gossip has selected for calls. They are those of {@link #select},
+     * converted to {@link ServiceInstance} in the same order.
      */
     final List<ServiceInstance> instances;
 
     private final Map<String, CatalogEntry> byId = new HashMap<>();
     private final Map<String, CatalogEntry> byAddress = new HashMap<>();
 
-    InstanceMatcher(String service, Route route) {
+    InstanceMatcher(String service, Selection selection) {
         this.name = service;
-        this.route = route;
+        this.selection = selection;
         this.instances =
-                route.instances().stream()
+                selection.instances().stream()
                         .<ServiceInstance>map(it -> GossipServiceInstance.of(service, it))
                         .toList();
-        route.entries().forEach(this::add);
-        route.leftOut().keySet().forEach(this::add);
+        selection.entries().forEach(this::add);
+        selection.leftOut().keySet().forEach(this::add);
     }
 
     private void add(CatalogEntry entry) {

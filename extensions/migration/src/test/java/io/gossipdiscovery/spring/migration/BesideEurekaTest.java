@@ -107,13 +107,13 @@ class BesideEurekaTest {
     @Test
     void anOperatorChangesTheStatusInGossipAlthoughEurekaIsDown() throws Exception {
         setStatus("OUT_OF_SERVICE");
-        await().atMost(LIMIT).until(() -> announced() == InstanceStatus.OUT_OF_SERVICE);
+        await().atMost(LIMIT).until(() -> registered() == InstanceStatus.OUT_OF_SERVICE);
 
         setStatus("UP");
-        await().atMost(LIMIT).until(() -> announced() == InstanceStatus.UP);
+        await().atMost(LIMIT).until(() -> registered() == InstanceStatus.UP);
     }
 
-    private static InstanceStatus announced() {
+    private static InstanceStatus registered() {
         return context.getBean(GossipNode.class).catalog().all("shop").get(0).instance().status();
     }
 

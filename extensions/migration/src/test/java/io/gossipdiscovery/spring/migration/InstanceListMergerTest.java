@@ -203,7 +203,7 @@ class InstanceListMergerTest {
     }
 
     @Test
-    void anInstanceThatTheOtherRegistryWithholdsHasNoPriority() {
+    void anInstanceThatIsOutOfServiceInTheOtherRegistryHasNoPriority() {
         gossip(member(1, "a", UP), member(2, "b", UP), member(3, "c", UP));
         assertThat(priorities(their(1, "a"), their(2, "b")))
                 .containsExactly("host-1 HEALTHY", "host-2 HEALTHY");
@@ -256,7 +256,7 @@ class InstanceListMergerTest {
 
     private List<String> priorities(ServiceInstance... theirs) {
         InstanceMatcher index =
-                new InstanceMatcher("stock", Router.create().route(catalog(), "stock"));
+                new InstanceMatcher("stock", Router.create().select(catalog(), "stock"));
         return merge.candidates("STOCK", index, List.of(theirs), nowNanos).stream()
                 .map(it -> it.instance().getHost() + " " + it.priority())
                 .toList();
@@ -264,7 +264,7 @@ class InstanceListMergerTest {
 
     private List<String> hosts(ServiceInstance... theirs) {
         InstanceMatcher index =
-                new InstanceMatcher("stock", Router.create().route(catalog(), "stock"));
+                new InstanceMatcher("stock", Router.create().select(catalog(), "stock"));
         return merge.of("STOCK", index, theirs == null ? null : List.of(theirs), nowNanos).stream()
                 .map(ServiceInstance::getHost)
                 .toList();

@@ -14,7 +14,7 @@ import java.util.Optional;
  * Starts the application's links to other sites right after its node, and stops them right before
  * the node leaves. The start does not wait for another site.
  *
- * <p>Each start reads the settings again. Thread-safe.
+ * <p>Each start reads the properties again. Thread-safe.
  */
 final class GossipLinks implements SmartLifecycle, AutoCloseable {
     private final NodeLifecycle node;
@@ -35,7 +35,7 @@ final class GossipLinks implements SmartLifecycle, AutoCloseable {
      * Opens the port to which other sites connect, and starts polling those sites for their
      * instances.
      *
-     * @throws BridgeSettingException if a setting is wrong. The message names the property
+     * @throws BridgeSettingException if a property is wrong. The message names the property
      */
     @Override
     public synchronized void start() {

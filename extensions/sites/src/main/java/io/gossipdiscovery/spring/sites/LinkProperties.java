@@ -38,18 +38,18 @@ final class LinkProperties {
         this.environment = environment;
     }
 
-    /** Returns the full Spring property name for a short setting name such as {@code key-file}. */
+    /** Returns the full Spring property name for a short name such as {@code key-file}. */
     static String property(String setting) {
         return PREFIX + (SiteSettings.LINK_NAMES.contains(setting) ? "links[*]." : "") + setting;
     }
 
-    /** Returns whether links are enabled and at least one link setting is present. */
+    /** Returns whether links are enabled and at least one link property is present. */
     boolean isSet() {
         return Binder.get(environment).bind(PREFIX + "enabled", Boolean.class).orElseGet(() -> true)
                 && SiteSettings.isSet(site(), links());
     }
 
-    /** Returns the settings, or throws a {@link BridgeSettingException}. */
+    /** Returns the properties, or throws a {@link BridgeSettingException}. */
     SiteSettings settings() {
         return SiteSettings.parse(site(), links());
     }
@@ -62,7 +62,7 @@ final class LinkProperties {
     }
 
     /**
-     * Returns the settings of each link, as a map from setting name to value.
+     * Returns the properties of each link, as a map from property name to value.
      *
      * <p>The highest-priority property source that sets a {@code links[i].site} defines the list,
      * and sources with lower priority are ignored. A profile thus replaces the whole list, as usual

@@ -8,8 +8,8 @@ import static io.gossipdiscovery.sites.internal.Sites.awaitMore;
 import static io.gossipdiscovery.sites.internal.Sites.awaitProblem;
 import static io.gossipdiscovery.sites.internal.Sites.awaitState;
 import static io.gossipdiscovery.sites.internal.Sites.count;
-import static io.gossipdiscovery.sites.internal.Sites.hold;
 import static io.gossipdiscovery.sites.internal.Sites.instance;
+import static io.gossipdiscovery.sites.internal.Sites.register;
 import static io.gossipdiscovery.sites.internal.Sites.url;
 import static io.gossipdiscovery.sites.internal.Sites.us;
 
@@ -61,7 +61,7 @@ class LinkSecurityTest {
     void startExporter() {
         sites = new Sites(folder);
         us = sites.node();
-        hold(us, instance("orders", 1));
+        register(us, instance("orders", 1));
         exporter = sites.exportOrders(us);
     }
 
@@ -80,7 +80,7 @@ class LinkSecurityTest {
         sites.importOrders(eu, url);
         return () -> {
             awaitProblem(eu, "us", problem);
-            assertThat(eu.held().all()).isEmpty();
+            assertThat(eu.externalInstances().all()).isEmpty();
             assertThat(eu.catalog().sites().get(0).state())
                     .isIn(State.CONNECTING, State.DISCONNECTED);
         };
@@ -94,7 +94,7 @@ class LinkSecurityTest {
     @Execution(ExecutionMode.CONCURRENT)
     void anExporterInAMinorityCountsOnlyUntilABetterOneAnswers() throws IOException {
         RunningNode cutOff = sites.node();
-        hold(cutOff, instance("orders", 9));
+        register(cutOff, instance("orders", 9));
         URI real = url(sites.exportOrders(cutOff));
         Proxy minority = sites.closing(new Proxy(it -> inMinority(post(real, it))));
         Proxy majority = sites.closing(new Proxy(it -> new Reply(503, bytes("Down"))));
@@ -187,7 +187,7 @@ class LinkSecurityTest {
         LinkNode importer = sites.importOrders(eu, proxy.url());
         awaitIds(eu, "orders--us", "orders-1");
         Reply withOrders = answers.get(0);
-        us.held().withdraw(instance("orders", 1).key());
+        us.externalInstances().deregister(instance("orders", 1).key());
         awaitIds(eu, "orders--us");
 
         proxy.rule = request -> withOrders;

@@ -8,8 +8,8 @@ import static io.gossipdiscovery.sites.internal.Sites.awaitMore;
 import static io.gossipdiscovery.sites.internal.Sites.awaitProblem;
 import static io.gossipdiscovery.sites.internal.Sites.awaitState;
 import static io.gossipdiscovery.sites.internal.Sites.count;
-import static io.gossipdiscovery.sites.internal.Sites.hold;
 import static io.gossipdiscovery.sites.internal.Sites.instance;
+import static io.gossipdiscovery.sites.internal.Sites.register;
 import static io.gossipdiscovery.sites.internal.Sites.url;
 import static io.gossipdiscovery.sites.internal.Sites.us;
 
@@ -20,7 +20,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.SiteLink.State;
@@ -58,7 +58,7 @@ class LinksTest {
         sites = new Sites(folder);
         eu = sites.node();
         us = sites.node();
-        hold(us, instance("orders", 1));
+        register(us, instance("orders", 1));
     }
 
     @AfterEach
@@ -71,7 +71,7 @@ class LinksTest {
     void afterTheLastLinkNodeHasStoppedCallsStayWithTheSiteThatWorked() {
         List<String> orders = List.of("orders");
         RunningNode ap = sites.node();
-        hold(ap, instance("orders", 2));
+        register(ap, instance("orders", 2));
         Path apKey = sites.file(Sites.newKey());
         LinkNode ofAp =
                 sites.start(
@@ -97,7 +97,7 @@ class LinksTest {
         ofEu.close();
 
         awaitState(eu, "ap", State.DISCONNECTED);
-        assertThat(eu.route("orders").instances())
+        assertThat(eu.select("orders").instances())
                 .extracting(Instance::name)
                 .containsExactly("orders--ap/orders-2");
     }
@@ -136,10 +136,13 @@ class LinksTest {
         assertThat(ids(eu, "orders--us")).containsExactly("orders-1");
         awaitState(us, "eu", State.EXPORT_ONLY);
 
-        hold(us, instance("orders", 2).withStatus(InstanceStatus.DRAINING), instance("orders", 3));
+        register(
+                us,
+                instance("orders", 2).withStatus(InstanceStatus.DRAINING),
+                instance("orders", 3));
         awaitIds(eu, "orders--us", "orders-1", "orders-3");
-        us.held().withdraw(instance("orders", 1).key());
-        us.held().withdraw(instance("orders", 3).key());
+        us.externalInstances().deregister(instance("orders", 1).key());
+        us.externalInstances().deregister(instance("orders", 3).key());
         awaitIds(eu, "orders--us", "orders-2");
         assertThat(instances(eu, "orders--us").get(0).status()).isEqualTo(InstanceStatus.DRAINING);
 
@@ -157,7 +160,7 @@ class LinksTest {
 
     @Test
     void onlyServicesThatBothSitesNameAreImported() {
-        hold(us, instance("Stock", 2), instance("secret", 3), instance("unwanted", 4));
+        register(us, instance("Stock", 2), instance("secret", 3), instance("unwanted", 4));
         LinkNode exporter =
                 sites.start(
                         us,
@@ -172,7 +175,7 @@ class LinksTest {
         assertThat(eu.catalog().sites().get(0).services())
                 .containsExactly("orders--us", "Stock--us");
         assertThat(eu.catalog().services()).containsExactly("orders", "Stock", "Stock--us");
-        assertThat(eu.route("orders").instances())
+        assertThat(eu.select("orders").instances())
                 .map(Instance::name)
                 .containsExactly("orders--us/orders-1");
     }
@@ -196,7 +199,7 @@ class LinksTest {
                 ap, SiteText.of("ap").withLink(sites.link("eu", url(exporter)).withImport(both)));
 
         awaitProblem(ap, "eu", "eu does not export orders--us");
-        assertThat(ap.held().all()).isEmpty();
+        assertThat(ap.externalInstances().all()).isEmpty();
     }
 
     @Test
@@ -211,7 +214,7 @@ class LinksTest {
                         "http",
                         "docs",
                         "http://192.0.2.1/");
-        hold(
+        register(
                 us,
                 instance("orders", 1).withVersion("2").withMetadata(metadata),
                 instance("orders", 2).withVersion("2").withMetadata(metadata));
@@ -228,15 +231,15 @@ class LinksTest {
                                 .withVersion("2")
                                 .withMetadata(Map.of("team", "a", "gRPC_port", "443")));
 
-        us.held().withdraw(instance("orders", 1).key());
-        us.held().withdraw(instance("orders", 2).key());
+        us.externalInstances().deregister(instance("orders", 1).key());
+        us.externalInstances().deregister(instance("orders", 2).key());
         awaitIds(eu, "orders--us");
     }
 
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void anImportWithTheAddressOfALocalInstanceIsLeftOut() {
-        hold(us, instance("orders", 2));
+        register(us, instance("orders", 2));
         sites.importOrders(eu, url(sites.exportOrders(us)));
         awaitIds(eu, "orders--us", "orders-1", "orders-2");
 
@@ -253,7 +256,7 @@ class LinksTest {
                 sites.closing(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
         LinkNode first = sites.exportOrders(us);
         RunningNode other = sites.node();
-        hold(other, instance("orders", 1));
+        register(other, instance("orders", 1));
         LinkNode second = sites.exportOrders(other);
         sites.importOrders(
                 eu,
@@ -264,7 +267,7 @@ class LinksTest {
 
         first.close();
         awaitMore(second, "requests.answered", 1);
-        hold(other, instance("orders", 2));
+        register(other, instance("orders", 2));
 
         awaitIds(eu, "orders--us", "orders-1", "orders-2");
     }
@@ -289,7 +292,7 @@ class LinksTest {
         assertThat(count(withoutCluster, "requests.answered")).isZero();
         assertThat(count(importer, "polls.failed")).isPositive();
 
-        hold(lonely, instance("orders", 1)); // on loopback, it is now a site of its own
+        register(lonely, instance("orders", 1)); // on loopback, it is now a site of its own
         awaitState(eu, "us", State.LINKED);
     }
 
@@ -330,10 +333,10 @@ class LinksTest {
 
     @Test
     void aServiceThatDoesNotFitIsLeftOutAsAWhole() {
-        hold(us, many("large", 1500));
-        hold(us, many("last", 500));
+        register(us, many("large", 1500));
+        register(us, many("last", 500));
         for (Instance it : many("local", 100)) {
-            eu.held().hold(it.withHost("192.0.2.2"), Holding.ELSEWHERE);
+            eu.externalInstances().register(it.withHost("192.0.2.2"), ExternalState.ELSEWHERE);
         }
         List<String> all = List.of("large", "last", "orders");
         LinkNode exporter = sites.start(us, us(sites.link("eu").withExport(all)));

@@ -85,7 +85,7 @@ class MutualTlsTest {
 
     private LinkNode link(Identity client, Identity server) {
         RunningNode node = sites.node();
-        Sites.hold(node, Sites.instance("orders", 1));
+        Sites.register(node, Sites.instance("orders", 1));
         LinkNode exporter =
                 sites.start(
                         node,

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import io.gossipdiscovery.bridge.internal.registry.Nodes;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 
@@ -100,10 +100,10 @@ final class Sites implements AutoCloseable {
                 .withMetadata(Map.of(Instance.PROBE, "false"));
     }
 
-    /** Holds instances, and waits until the node lists them. */
-    static void hold(RunningNode node, Instance... instances) {
+    /** Registers instances, and waits until the node lists them. */
+    static void register(RunningNode node, Instance... instances) {
         for (Instance it : instances) {
-            node.held().hold(it, Holding.ELSEWHERE);
+            node.externalInstances().register(it, ExternalState.ELSEWHERE);
         }
         Instance last = instances[instances.length - 1];
         await().until(() -> Nodes.instances(node, last.service()).contains(last));

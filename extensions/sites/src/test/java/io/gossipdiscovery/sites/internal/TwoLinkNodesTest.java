@@ -5,8 +5,8 @@ import static io.gossipdiscovery.bridge.internal.registry.Nodes.awaitIds;
 import static io.gossipdiscovery.bridge.internal.registry.Nodes.ids;
 import static io.gossipdiscovery.bridge.internal.registry.Nodes.instances;
 import static io.gossipdiscovery.sites.internal.Sites.awaitMore;
-import static io.gossipdiscovery.sites.internal.Sites.hold;
 import static io.gossipdiscovery.sites.internal.Sites.instance;
+import static io.gossipdiscovery.sites.internal.Sites.register;
 import static io.gossipdiscovery.sites.internal.Sites.site;
 import static io.gossipdiscovery.sites.internal.Sites.url;
 
@@ -54,7 +54,7 @@ class TwoLinkNodesTest {
 
     private End end(Nodes eu) {
         RunningNode exporter = sites.node();
-        hold(exporter, instance("orders", 1), instance("orders", 2));
+        register(exporter, instance("orders", 1), instance("orders", 2));
         RunningNode node = eu.start();
         return new End(exporter, node, sites.importOrders(node, url(sites.exportOrders(exporter))));
     }
@@ -68,15 +68,17 @@ class TwoLinkNodesTest {
     void eitherNodeCanBeKilled() {
         Set<Integer> sizes = ConcurrentHashMap.newKeySet();
         caller.watch(catalog -> sizes.add(catalog.all(ORDERS).size()));
-        assertThat(one.node.held().all()).hasSize(2).isEqualTo(two.node.held().all());
+        assertThat(one.node.externalInstances().all())
+                .hasSize(2)
+                .isEqualTo(two.node.externalInstances().all());
 
         one.node.close();
         await().until(() -> site(caller, "us").orElseThrow().workingLinks() == 1);
         await().until(() -> !sizes.isEmpty());
 
         assertThat(sizes).containsExactly(2);
-        assertThat(caller.route(ORDERS).isLastResort()).isFalse();
-        two.exporter.held().withdraw(instance("orders", 2).key());
+        assertThat(caller.select(ORDERS).isLastResort()).isFalse();
+        two.exporter.externalInstances().deregister(instance("orders", 2).key());
         awaitIds(caller, ORDERS, "orders-1");
     }
 
@@ -95,9 +97,10 @@ class TwoLinkNodesTest {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void theCatalogComesToRestIfExportersDisagree() {
-        one.exporter.held().withdraw(instance("orders", 2).key());
-        hold(one.exporter, instance("orders", 1).withVersion("one"), instance("orders", 3));
-        // The first node has withdrawn orders-2. The second one still gets it, and holds it again.
+        one.exporter.externalInstances().deregister(instance("orders", 2).key());
+        register(one.exporter, instance("orders", 1).withVersion("one"), instance("orders", 3));
+        // The first node has deregistered orders-2. The second one still gets it, and registers it
+        // again.
         await().until(() -> Sites.count(two.links, "imports.repaired") > 0);
         awaitIds(caller, ORDERS, "orders-1", "orders-2", "orders-3");
         await().until(() -> instances(caller, ORDERS).get(0).version().equals("one"));

@@ -12,7 +12,7 @@ import io.gossipdiscovery.sites.internal.LinkNode;
 import io.gossipdiscovery.sites.internal.link.SiteSettings;
 import io.gossipdiscovery.sites.internal.link.SiteSettings.LinkSettings;
 import io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration;
-import io.gossipdiscovery.spring.autoconfigure.GossipSettingsCheckAutoConfiguration;
+import io.gossipdiscovery.spring.autoconfigure.GossipPropertiesCheckAutoConfiguration;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
@@ -179,7 +179,7 @@ class GossipLinksTest {
                 "address=eu|gossip.discovery.sites.address is wrong. Write one such as https://{service}.",
                 "listen=0|Cannot read gossip.discovery.sites.links[*].key-file of the link to us"
             })
-    void aWrongSettingStopsTheStart(String setting, String message) {
+    void aWrongPropertyStopsTheStart(String setting, String message) {
         runner("name=eu", "links[0].site=us", "links[0].key-file=/secret", setting)
                 .run(
                         context ->
@@ -195,17 +195,17 @@ class GossipLinksTest {
      */
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void theStarterKnowsEachSettingOfALink(CapturedOutput output) {
+    void theStarterKnowsEachPropertyOfALink(CapturedOutput output) {
         new ApplicationContextRunner()
                 .withConfiguration(
-                        AutoConfigurations.of(GossipSettingsCheckAutoConfiguration.class))
+                        AutoConfigurations.of(GossipPropertiesCheckAutoConfiguration.class))
                 .withPropertyValues(
                         Stream.concat(SiteSettings.LINK_NAMES.stream(), Stream.of("unheard-of"))
                                 .map(name -> SITES + "links[1]." + name + "=x")
                                 .toArray(String[]::new))
                 .run(context -> assertThat(context).hasNotFailed());
 
-        assertThat(output).containsOnlyOnce("no such setting").contains("unheard-of is ignored");
+        assertThat(output).containsOnlyOnce("no such property").contains("unheard-of is ignored");
     }
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.SiteLink;
@@ -69,13 +69,15 @@ class AdminDiscoveryClientTest {
     }
 
     @Test
-    void aHeldInstanceWithAnActuatorStaysWhileItIsSick() {
+    void anExternalInstanceWithAnActuatorStaysWhileItIsSick() {
         Instance old =
                 Instance.of("old", "old-1", "127.0.0.1", 8081)
                         .withMetadata(Map.of("management.port", "8081"))
                         .withStatus(InstanceStatus.DOWN);
-        node.discovery().held().hold(Instance.of("db", "db-1", "127.0.0.1", 5432), Holding.BESIDE);
-        node.discovery().held().hold(old, Holding.ELSEWHERE);
+        node.discovery()
+                .externalInstances()
+                .register(Instance.of("db", "db-1", "127.0.0.1", 5432), ExternalState.BESIDE);
+        node.discovery().externalInstances().register(old, ExternalState.ELSEWHERE);
 
         assertThat(listedAfter("stock-1", InstanceStatus.UP)).contains("old-1 DOWN");
     }
@@ -83,7 +85,7 @@ class AdminDiscoveryClientTest {
     @Test
     void theInstancesOfOtherSitesAreLeftToTheirOwnAdmin() {
         node.discovery()
-                .held()
+                .externalInstances()
                 .announce(
                         new SiteLink(
                                 "eu",
@@ -97,8 +99,8 @@ class AdminDiscoveryClientTest {
                 Instance.of("ledger", "far", "127.0.0.1", 8082)
                         .withMetadata(Map.of("management.port", "81"))
                         .withRemote(new Instance.Remote("us", true, true, 0));
-        node.discovery().held().hold(imported, Holding.ELSEWHERE);
-        await().atMost(LIMIT).until(() -> !node.discovery().route("ledger").instances().isEmpty());
+        node.discovery().externalInstances().register(imported, ExternalState.ELSEWHERE);
+        await().atMost(LIMIT).until(() -> !node.discovery().select("ledger").instances().isEmpty());
 
         assertThat(client.getServices()).contains("ledger", "ledger--us");
         assertThat(listedAfter("stock-1", InstanceStatus.UP)).containsExactly("stock-1 null");

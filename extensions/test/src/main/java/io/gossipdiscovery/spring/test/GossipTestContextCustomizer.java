@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.test;
 
 import io.gossipdiscovery.spring.internal.node.NodeStarter;
-import io.gossipdiscovery.spring.internal.settings.TestIsolation;
+import io.gossipdiscovery.spring.internal.properties.TestIsolation;
 import io.gossipdiscovery.test.GossipTestCluster;
 import io.gossipdiscovery.test.internal.MemoryCluster;
 import io.gossipdiscovery.test.internal.MemoryNetwork;
@@ -59,8 +59,8 @@ record GossipTestContextCustomizer(ClusterSpec spec) implements ContextCustomize
     }
 
     /**
-     * Returns the settings that override the application's address, key and seeds, so that it joins
-     * the test cluster.
+     * Returns the properties that override the application's address, key and seeds, so that it
+     * joins the test cluster.
      */
     private Map<String, Object> requiredSettings() {
         Map<String, Object> settings = TestIsolation.onLoopback();
@@ -73,7 +73,7 @@ record GossipTestContextCustomizer(ClusterSpec spec) implements ContextCustomize
         return settings;
     }
 
-    /** Returns settings that make tests faster, unless the application sets them. */
+    /** Returns properties that make tests faster, unless the application sets them. */
     private static Map<String, Object> defaultSettings() {
         return Map.of(
                 PREFIX + "suspicion.minimum", "500ms",

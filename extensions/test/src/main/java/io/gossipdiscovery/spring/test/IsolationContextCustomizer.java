@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.test;
 
-import io.gossipdiscovery.spring.internal.settings.TestIsolation;
+import io.gossipdiscovery.spring.internal.properties.TestIsolation;
 
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.ContextCustomizer;

@@ -225,7 +225,7 @@ public final class MemoryCluster implements GossipTestCluster {
                     Catalog catalog = node.catalog();
                     catalog.services().stream()
                             .flatMap(service -> catalog.all(service).stream())
-                            .filter(it -> !it.isAnnounced() && !it.isHeld())
+                            .filter(it -> !it.isRegistered() && !it.isExternal())
                             .forEach(
                                     it -> seen.put(it.instance().key() + " (dead)", it.instance()));
                 }
@@ -255,7 +255,7 @@ public final class MemoryCluster implements GossipTestCluster {
         var catalog = node.catalog();
         for (String service : catalog.services()) {
             for (CatalogEntry listing : catalog.all(service)) {
-                if (listing.isHeld() || !listing.isAnnounced()) {
+                if (listing.isExternal() || !listing.isRegistered()) {
                     continue; // Only what live members say about themselves is compared.
                 }
                 String suspicion = listing.state().mayHaveStopped() ? " (suspect)" : "";

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.test.internal;
 
 import io.gossipdiscovery.config.SeedSource;
-import io.gossipdiscovery.internal.catalog.PortChecks;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.RunningNode;
@@ -53,8 +53,10 @@ public final class MemoryNetwork {
 
         @Override
         public void probe(
-                PortChecks.Check check, PortProbe.Threads threads, PortProbe.Listener listener) {
-            if (check instanceof PortChecks.InstanceCheck it) {
+                PortCheckScheduler.Check check,
+                PortProbe.Threads threads,
+                PortProbe.Listener listener) {
+            if (check instanceof PortCheckScheduler.InstanceCheck it) {
                 boolean isRunning =
                         it.node().map(node -> at(node.address()).isPresent()).orElse(true);
                 listener.ended(

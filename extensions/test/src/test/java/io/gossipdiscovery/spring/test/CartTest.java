@@ -117,7 +117,7 @@ class CartTest {
     }
 
     @Test
-    void anInstanceThatIsWithdrawnVanishes() {
+    void anInstanceThatIsDeregisteredVanishes() {
         cluster.deregister(new Instance.Key("stock", "stock-8081"));
         cluster.awaitConverged();
 

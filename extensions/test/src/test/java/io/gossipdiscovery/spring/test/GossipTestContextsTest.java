@@ -78,7 +78,7 @@ class GossipTestContextsTest {
     }
 
     @Test
-    void addressSettingsForProductionAreIgnored() {
+    void addressPropertiesForProductionAreIgnored() {
         assertThat(listed(context(Elsewhere.class))).containsExactly(8083);
     }
 

@@ -51,7 +51,7 @@ class IsolatedTest {
     }
 
     @Test
-    void settingsOfTheTestWin() {
+    void propertiesOfTheTestWin() {
         assertThat(config(Named.class).cluster()).isEqualTo("shop");
         assertThat(config(Named.class).seeds()).isEmpty();
     }

@@ -50,7 +50,7 @@ class LastResortTest {
                 .until(
                         () ->
                                 node.catalog().all("prices").stream()
-                                        .noneMatch(CatalogEntry::isAnnounced));
+                                        .noneMatch(CatalogEntry::isRegistered));
         assertThat(client.getInstances("prices")).hasSize(1);
         assertThat(client.getServices()).contains("prices");
         assertThat(sizes).containsExactly(1);

@@ -4,7 +4,7 @@ import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.swim.message.MemberMetadata;
 import io.gossipdiscovery.internal.swim.message.MetadataRecord;
 import io.gossipdiscovery.internal.swim.message.RecordKey;
-import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.NodeProblem;
@@ -28,16 +28,16 @@ import java.util.function.Function;
 
 /** The values of one member's valid records, which follow the member's metadata as it changes. */
 final class DecodedRecords {
-    private static final Comparator<HeldInstance> HELD_ORDER =
-            Comparator.comparing(HeldInstance::key, HeldInstance.ORDER);
+    private static final Comparator<ExternalInstance> EXTERNAL_ORDER =
+            Comparator.comparing(ExternalInstance::key, ExternalInstance.ORDER);
 
     private final NavigableMap<RecordKey, Object> values = new TreeMap<>();
 
     /**
-     * The held instances among the values. They stay sorted between changes, so sorting them again
-     * takes only one pass.
+     * The external instances among the values. They stay sorted between changes, so sorting them
+     * again takes only one pass.
      */
-    private final List<HeldInstance> held = new ArrayList<>();
+    private final List<ExternalInstance> external = new ArrayList<>();
 
     private @Nullable MemberMetadata source;
     private @Nullable NodeMetadata result;
@@ -53,25 +53,31 @@ final class DecodedRecords {
             return result;
         }
         Set<Object> replaced = Collections.newSetFromMap(new IdentityHashMap<>());
-        List<HeldInstance> added = new ArrayList<>();
-        boolean isHeldChanged = false;
+        List<ExternalInstance> added = new ArrayList<>();
+        boolean isExternalChanged = false;
         for (MemberMetadata.Difference change : metadata.changesSince(source)) {
-            isHeldChanged |= change.key().kind() == RecordCodec.HELD_INSTANCE;
+            isExternalChanged |= change.key().kind() == RecordCodec.EXTERNAL_INSTANCE;
             replaced.add(values.remove(change.key()));
             Object value = change.after() == null ? null : read(change.after(), validator, dropped);
             if (value != null) {
                 values.put(change.key(), value);
             }
-            if (value instanceof HeldInstance instance) {
+            if (value instanceof ExternalInstance instance) {
                 added.add(instance);
             }
         }
-        List<HeldInstance> validHeld = result == null ? List.of() : result.held();
-        if (isHeldChanged) {
-            held.removeIf(replaced::contains);
-            held.addAll(added);
-            held.sort(HELD_ORDER);
-            validHeld = distinct(held, HeldInstance::key, 2 * Limits.HELD_INSTANCES, dropped);
+        List<ExternalInstance> validExternal =
+                result == null ? List.of() : result.externalInstances();
+        if (isExternalChanged) {
+            external.removeIf(replaced::contains);
+            external.addAll(added);
+            external.sort(EXTERNAL_ORDER);
+            validExternal =
+                    distinct(
+                            external,
+                            ExternalInstance::key,
+                            2 * Limits.EXTERNAL_INSTANCES,
+                            dropped);
         }
         List<SiteLink> links = valuesOf(RecordCodec.LINK, SiteLink.class);
         links.sort(Comparator.comparing(SiteLink::site));
@@ -84,7 +90,7 @@ final class DecodedRecords {
                         metadata.version(),
                         labels.isEmpty() ? Collections.emptySortedMap() : labels.get(0).entries(),
                         distinct(instances, Instance::key, Limits.INSTANCES, dropped),
-                        validHeld,
+                        validExternal,
                         distinct(links, SiteLink::site, Limits.LINKS, dropped),
                         distinct(problems, NodeProblem::kind, problems.size(), dropped));
         return result;
@@ -96,7 +102,7 @@ final class DecodedRecords {
         // This node has checked its own instances when they were registered.
         Optional<String> problem =
                 value.filter(it -> record.source() == null)
-                        .flatMap(RecordCodec::announcedInstance)
+                        .flatMap(RecordCodec::registeredInstance)
                         .flatMap(validator::problem);
         problem.ifPresent(dropped);
         return problem.isPresent() ? null : value.orElse(null);
@@ -117,7 +123,7 @@ final class DecodedRecords {
             if (kept.size() == limit) {
                 dropped.accept("there are more than " + limit + " records of one kind");
             } else if (kept.putIfAbsent(name.apply(value), value) != null) {
-                dropped.accept(name.apply(value) + " is announced twice");
+                dropped.accept(name.apply(value) + " is registered twice");
             }
         }
         return List.copyOf(kept.values());

@@ -12,14 +12,14 @@ import java.util.regex.Pattern;
 
 /**
  * Rejects an instance if its host would lead callers to the wrong machine. For example, if a remote
- * node announces {@code 127.0.0.1}, callers would connect to their own machine. With a link-local
+ * node registers {@code 127.0.0.1}, callers would connect to their own machine. With a link-local
  * address, an attacker could direct them to their cloud's metadata service.
  *
  * <p>The check applies to every instance, whether it comes from a member, the application, a
  * bridge's client or another site. It makes no DNS lookup. The syntax of the host is checked by
  * {@link Instance}.
  *
- * @param owner the address of the node that announces the instance
+ * @param owner the address of the node that registers the instance
  * @param here the address of the node that uses it, which may be the same node
  */
 public record InstanceHostValidator(Address owner, Address here) {
@@ -56,7 +56,7 @@ public record InstanceHostValidator(Address owner, Address here) {
     private static final List<Address> SPECIAL =
             List.of(Address.of("255.255.255.255", 1), Address.of("fd00:ec2::254", 1));
 
-    /** Returns the validator for the instances that a node announces itself. */
+    /** Returns the validator for the instances that a node registers itself. */
     public static InstanceHostValidator at(Address node) {
         return new InstanceHostValidator(node, node);
     }
@@ -133,7 +133,7 @@ public record InstanceHostValidator(Address owner, Address here) {
         }
         if (ip.inet().isLinkLocalAddress()) {
             // A link-local host is allowed only if the cluster itself uses link-local addresses and
-            // the host is the announcing node's own address.
+            // the host is the registering node's own address.
             return here.inet().isLinkLocalAddress() && ip.equals(owner);
         }
         // Treat 0.0.0.0/8 and ::/96 like loopback, because they contain addresses that reach the

@@ -8,8 +8,8 @@ import io.gossipdiscovery.internal.swim.message.MemberMetadata;
 import io.gossipdiscovery.internal.swim.message.MetadataRecord;
 import io.gossipdiscovery.internal.swim.message.RecordKey;
 import io.gossipdiscovery.internal.swim.runtime.RecordHints;
-import io.gossipdiscovery.model.HeldInstance;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalInstance;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.NodeProblem;
@@ -45,7 +45,7 @@ public final class RecordCodec implements RecordHints {
     /** An instance that the node runs itself. The numbers follow the order of registration. */
     static final int INSTANCE = 1;
 
-    static final int HELD_INSTANCE = 2;
+    static final int EXTERNAL_INSTANCE = 2;
     static final int LINK = 3;
     static final int PROBLEM = 4;
 
@@ -55,8 +55,8 @@ public final class RecordCodec implements RecordHints {
     /** Estimated heap bytes per label or metadata entry, excluding its text. */
     private static final int ENTRY_BYTES = 150;
 
-    private static final HeldInstance ANY_HELD =
-            new HeldInstance(InstanceCodec.ANY_INSTANCE, Holding.BESIDE, 0, false);
+    private static final ExternalInstance ANY_EXTERNAL =
+            new ExternalInstance(InstanceCodec.ANY_INSTANCE, ExternalState.BESIDE, 0, false);
     public static final SiteLink ANY_LINK =
             new SiteLink(
                     "a", "b", 0, SiteLink.State.DISCONNECTED, Instant.EPOCH, Duration.ZERO, "");
@@ -100,7 +100,7 @@ public final class RecordCodec implements RecordHints {
         switch (kind) {
             case LABELS -> ((Labels) value).write(out);
             case INSTANCE -> InstanceCodec.write(out, (Instance) value);
-            case HELD_INSTANCE -> readOrWrite(out, (HeldInstance) value);
+            case EXTERNAL_INSTANCE -> readOrWrite(out, (ExternalInstance) value);
             case LINK -> readOrWrite(out, (SiteLink) value);
             case PROBLEM -> {
                 out.text(((NodeProblem) value).kind().name(), Limits.NAME_BYTES);
@@ -129,7 +129,7 @@ public final class RecordCodec implements RecordHints {
                 Codec.check(instance.remote().isEmpty(), DropReason.MALFORMED);
                 yield instance;
             }
-            case HELD_INSTANCE -> readOrWrite(in, ANY_HELD);
+            case EXTERNAL_INSTANCE -> readOrWrite(in, ANY_EXTERNAL);
             case LINK -> readOrWrite(in, ANY_LINK);
             case PROBLEM -> readProblem(in);
             default -> null;
@@ -140,12 +140,12 @@ public final class RecordCodec implements RecordHints {
         return Codec.reader(ByteBuffer.wrap(record.value()));
     }
 
-    private static HeldInstance readOrWrite(Codec codec, HeldInstance held) {
-        return new HeldInstance(
-                InstanceCodec.readOrWrite(codec, held.instance()),
-                codec.constant(held.holding(), Holding.BESIDE),
-                codec.counter(held.claim()),
-                codec.flag(held.isWithdrawn()));
+    private static ExternalInstance readOrWrite(Codec codec, ExternalInstance external) {
+        return new ExternalInstance(
+                InstanceCodec.readOrWrite(codec, external.instance()),
+                codec.constant(external.state(), ExternalState.BESIDE),
+                codec.counter(external.version()),
+                codec.flag(external.isDeregistered()));
     }
 
     public static SiteLink readOrWrite(Codec codec, SiteLink link) {
@@ -170,9 +170,9 @@ public final class RecordCodec implements RecordHints {
                 .orElse(null);
     }
 
-    /** Returns an upper bound for the bytes that a held instance adds to a node's metadata. */
-    public static int size(HeldInstance held) {
-        return encode(new RecordKey(HELD_INSTANCE, Limits.RECORDS), held).size();
+    /** Returns an upper bound for the bytes that an external instance adds to a node's metadata. */
+    public static int size(ExternalInstance external) {
+        return encode(new RecordKey(EXTERNAL_INSTANCE, Limits.RECORDS), external).size();
     }
 
     @Override
@@ -191,7 +191,8 @@ public final class RecordCodec implements RecordHints {
                     switch (record.key().kind()) {
                         case LABELS -> Labels.count(in);
                         case INSTANCE -> InstanceCodec.skipToMetadata(in).count(0);
-                        case HELD_INSTANCE -> InstanceCodec.skipToMetadata(in.nextGroup()).count(0);
+                        case EXTERNAL_INSTANCE ->
+                                InstanceCodec.skipToMetadata(in.nextGroup()).count(0);
                         default -> 0;
                     };
             return Math.min(entries, Limits.ENTRIES);
@@ -201,27 +202,27 @@ public final class RecordCodec implements RecordHints {
     }
 
     /**
-     * Returns whether other nodes must stop calling an instance, because it was withdrawn, or
+     * Returns whether other nodes must stop calling an instance, because it was deregistered, or
      * because it was UP and is now removed or has another status.
      */
     @Override
     public boolean isUrgent(MemberMetadata.Difference change) {
         Optional<Object> after = valueOf(change.after());
         Optional<Instance.Key> wasUp = valueOf(change.before()).flatMap(RecordCodec::keyIfUp);
-        return after.orElse(null) instanceof HeldInstance held && held.isWithdrawn()
+        return after.orElse(null) instanceof ExternalInstance external && external.isDeregistered()
                 || wasUp.isPresent() && !wasUp.equals(after.flatMap(RecordCodec::keyIfUp));
     }
 
     private static Optional<Instance.Key> keyIfUp(Object value) {
-        return announcedInstance(value)
+        return registeredInstance(value)
                 .filter(it -> it.status() == InstanceStatus.UP)
                 .map(Instance::key);
     }
 
     /** Returns the instance that a record's value offers to callers, if there is one. */
-    static Optional<Instance> announcedInstance(Object value) {
-        if (value instanceof HeldInstance held && !held.isWithdrawn()) {
-            return Optional.of(held.instance());
+    static Optional<Instance> registeredInstance(Object value) {
+        if (value instanceof ExternalInstance external && !external.isDeregistered()) {
+            return Optional.of(external.instance());
         }
         return value instanceof Instance own ? Optional.of(own) : Optional.empty();
     }
@@ -232,7 +233,7 @@ public final class RecordCodec implements RecordHints {
 
     @Override
     public boolean isForOthers(int kind) {
-        return kind == HELD_INSTANCE || kind == LINK;
+        return kind == EXTERNAL_INSTANCE || kind == LINK;
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.gossipdiscovery.internal.catalog.records;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.swim.message.MetadataRecord;
 import io.gossipdiscovery.internal.swim.message.RecordKey;
-import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.SiteLink;
@@ -20,9 +20,9 @@ import java.util.SortedMap;
 import java.util.stream.IntStream;
 
 /**
- * Turns what this node announces into records. An instance keeps the key of its record for as long
- * as it is announced, so a change affects only that record, and only that one is encoded again. Not
- * thread-safe.
+ * Turns what this node registers into records. An instance keeps the key of its record for as long
+ * as it is registered, so a change affects only that record, and only that one is encoded again.
+ * Not thread-safe.
  */
 public final class RecordEncoder {
     /**
@@ -33,7 +33,7 @@ public final class RecordEncoder {
 
     private final List<MetadataRecord> labels;
     private Map<Instance.Key, MetadataRecord> ownRecords = Map.of();
-    private Map<Instance.Key, MetadataRecord> heldRecords = Map.of();
+    private Map<Instance.Key, MetadataRecord> externalRecords = Map.of();
 
     public RecordEncoder(SortedMap<String, String> labels) {
         this.labels =
@@ -51,12 +51,12 @@ public final class RecordEncoder {
      * Returns all records of the node, sorted by their keys.
      *
      * @param instances the node's own instances, in the order of their registration
-     * @param held the instances of other processes. The caller must enforce their size limits
+     * @param external the instances of other processes. The caller must enforce their size limits
      * @throws IllegalArgumentException if the own instances and links are too many or too large
      */
     public List<MetadataRecord> encode(
             List<Instance> instances,
-            List<HeldInstance> held,
+            List<ExternalInstance> external,
             List<SiteLink> links,
             List<NodeProblem> problems) {
         Limits.check("a node", instances.size(), "instances", Limits.INSTANCES);
@@ -73,8 +73,8 @@ public final class RecordEncoder {
                             + " bytes. Register fewer instances or less metadata.");
         }
         ownRecords = own;
-        heldRecords = encodeHeld(held);
-        records.addAll(heldRecords.values());
+        externalRecords = encodeExternal(external);
+        records.addAll(externalRecords.values());
         records.addAll(encodeAll(RecordCodec.PROBLEM, problems));
         records.sort(Comparator.comparing(MetadataRecord::key));
         return records;
@@ -93,15 +93,15 @@ public final class RecordEncoder {
     }
 
     /** Gives a new instance the lowest free number, so that the keys stay short. */
-    private Map<Instance.Key, MetadataRecord> encodeHeld(List<HeldInstance> instances) {
+    private Map<Instance.Key, MetadataRecord> encodeExternal(List<ExternalInstance> instances) {
         BitSet used = new BitSet();
-        heldRecords.values().forEach(it -> used.set((int) it.key().number()));
+        externalRecords.values().forEach(it -> used.set((int) it.key().number()));
         Map<Instance.Key, MetadataRecord> next = new LinkedHashMap<>();
-        for (HeldInstance held : instances) {
-            MetadataRecord last = heldRecords.get(held.key());
+        for (ExternalInstance external : instances) {
+            MetadataRecord last = externalRecords.get(external.key());
             int number = last == null ? used.nextClearBit(0) : (int) last.key().number();
             used.set(number);
-            next.put(held.key(), encode(RecordCodec.HELD_INSTANCE, number, held, last));
+            next.put(external.key(), encode(RecordCodec.EXTERNAL_INSTANCE, number, external, last));
         }
         return next;
     }

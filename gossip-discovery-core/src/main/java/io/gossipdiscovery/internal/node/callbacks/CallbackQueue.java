@@ -75,7 +75,7 @@ public final class CallbackQueue {
             if (System.nanoTime() - loggedNanos >= LOG_INTERVAL_NANOS) {
                 loggedNanos = System.nanoTime();
                 log.error(
-                        "The application failed to handle an event or a question ({} failures so far, at most one a second is logged)",
+                        "The application failed to handle an event or a query ({} failures so far, at most one a second is logged)",
                         failures,
                         e);
             }

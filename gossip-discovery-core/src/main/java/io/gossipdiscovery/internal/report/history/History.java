@@ -4,13 +4,13 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.common.ListChange;
-import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.internal.report.Explanation;
 import io.gossipdiscovery.internal.report.Explanation.Agreement;
 import io.gossipdiscovery.internal.report.Explanation.Step;
 import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.internal.report.HistoryEntry.Kind;
 import io.gossipdiscovery.internal.report.NodeActivity;
+import io.gossipdiscovery.internal.report.TerminatedInstance;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
@@ -75,7 +75,7 @@ public final class History implements MemberListener {
     private final Map<Address, MemberHistory> members = new HashMap<>();
     private final Deque<HistoryEntry> events = new ArrayDeque<>();
     private final Map<String, Instant> published = new HashMap<>();
-    private final EndedInstances ended = new EndedInstances();
+    private final TerminatedInstances ended = new TerminatedInstances();
 
     NodeId self;
     int localHealth;
@@ -120,8 +120,8 @@ public final class History implements MemberListener {
      * Returns the instances that stopped, crashed or were deregistered in the last hour, the oldest
      * first.
      */
-    public List<EndedInstance> endedInstances() {
-        EndedInstances.Copy copy;
+    public List<TerminatedInstance> terminatedInstances() {
+        TerminatedInstances.Copy copy;
         synchronized (this) {
             copy = ended.copy(now());
         }
@@ -129,31 +129,32 @@ public final class History implements MemberListener {
     }
 
     /**
-     * Records when an instance that a node announced on behalf of another process enters or leaves
+     * Records when an instance that a node registered on behalf of another process enters or leaves
      * the catalog. Such a process is not a member, so no membership event reports that it has
      * stopped.
      */
     public void catalogChanged(CatalogSnapshot before, CatalogSnapshot after) {
         for (String service : after.changedSince(before)) {
             var change = ListChange.between(before.all(service), after.all(service));
-            List<CatalogEntry> gone = heldOnlyIn(change.before(), change.after());
-            List<CatalogEntry> added = heldOnlyIn(change.after(), change.before());
+            List<CatalogEntry> gone = externalOnlyIn(change.before(), change.after());
+            List<CatalogEntry> added = externalOnlyIn(change.after(), change.before());
             if (!gone.isEmpty() || !added.isEmpty()) {
                 synchronized (this) {
-                    ended.heldChanged(gone, added, now());
+                    ended.externalChanged(gone, added, now());
                 }
             }
         }
     }
 
-    private static List<CatalogEntry> heldOnlyIn(List<CatalogEntry> one, List<CatalogEntry> other) {
-        List<CatalogEntry> held = one.stream().filter(CatalogEntry::isHeld).toList();
-        if (held.isEmpty()) {
-            return held;
+    private static List<CatalogEntry> externalOnlyIn(
+            List<CatalogEntry> one, List<CatalogEntry> other) {
+        List<CatalogEntry> external = one.stream().filter(CatalogEntry::isExternal).toList();
+        if (external.isEmpty()) {
+            return external;
         }
         Set<Instance.Key> keys =
                 other.stream().map(it -> it.instance().key()).collect(Collectors.toSet());
-        return held.stream().filter(it -> !keys.contains(it.instance().key())).toList();
+        return external.stream().filter(it -> !keys.contains(it.instance().key())).toList();
     }
 
     public synchronized void add(HistoryEntry event) {

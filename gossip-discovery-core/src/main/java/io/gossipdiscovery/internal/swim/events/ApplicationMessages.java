@@ -10,21 +10,21 @@ import io.gossipdiscovery.messaging.UserEvent;
 
 /**
  * Handles the messages that applications send each other through the cluster: one-way events, and
- * questions to which members send answers.
+ * queries to which members send responses.
  */
 public final class ApplicationMessages {
     private final SwimContext context;
     private final MemberList members;
     private final Publisher publisher;
     private final EventReceiver receiver;
-    private final QuestionExchange questions;
+    private final QueryExchange queries;
 
     public ApplicationMessages(SwimContext context, MemberList members, PacketSender sender) {
         this.context = context;
         this.members = members;
         this.publisher = new Publisher(context, members, sender);
         this.receiver = new EventReceiver(context, members, sender, publisher);
-        this.questions = new QuestionExchange(context, members, sender);
+        this.queries = new QueryExchange(context, members, sender);
     }
 
     public void publish(String name, byte[] payload) {
@@ -37,19 +37,19 @@ public final class ApplicationMessages {
         return publisher;
     }
 
-    public QuestionExchange questions() {
-        return questions;
+    public QueryExchange queries() {
+        return queries;
     }
 
     public void memberChanged(MemberChange change) {
         publisher.memberChanged(change);
         receiver.memberChanged(change);
-        questions.memberChanged(change);
+        queries.memberChanged(change);
     }
 
     /**
-     * Handles the messages that applications exchange: published events, questions and their
-     * answers. Ignores all other message types.
+     * Handles the messages that applications exchange: published events, queries and their
+     * responses. Ignores all other message types.
      */
     public void handle(Packet packet) {
         Message message = packet.message();
@@ -57,10 +57,10 @@ public final class ApplicationMessages {
             receiver.handleEvents(packet, events);
         } else if (message instanceof Message.EventRequest request) {
             publisher.handleRequest(packet, request);
-        } else if (message instanceof Message.Question question) {
-            questions.handleQuestion(packet, question);
-        } else if (message instanceof Message.Answer answer) {
-            questions.handleAnswer(packet.sender(), answer);
+        } else if (message instanceof Message.Query query) {
+            queries.handleQuery(packet, query);
+        } else if (message instanceof Message.QueryResponse response) {
+            queries.handleResponse(packet.sender(), response);
         }
     }
 }

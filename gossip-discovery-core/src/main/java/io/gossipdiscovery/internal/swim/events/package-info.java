@@ -1,6 +1,6 @@
 /**
- * Messages that applications send each other: one-way events, and questions to which members send
- * answers.
+ * Messages that applications send each other: one-way events, and queries to which members send
+ * responses.
  */
 @NullMarked
 package io.gossipdiscovery.internal.swim.events;

@@ -188,7 +188,7 @@ public final class FailureDetector {
             decideIn(context.config().nanos(PROBE_INTERVAL), suspect, suspicion);
         } else if (suspect.contact().probeFailedNanos >= suspicion.startNanos()) {
             if (!isolation.hasAnswerSince(suspicion.startNanos())) {
-                suspicion.doubtFrozen();
+                suspicion.retractFrozen();
             }
             boolean isFrozen = suspicion.evidence() == FailureEvidence.FROZEN;
             membership.declareDead(

@@ -36,7 +36,7 @@ final class IsolationDetector {
     private final Set<NodeId> answered = new LinkedHashSet<>();
     private final Timer timeout = new Timer();
     private int failedProbes;
-    private int doubtfulProbes;
+    private int inconclusiveProbes;
     private long answeredNanos = Timers.NEVER;
     private boolean isIsolated;
 
@@ -56,7 +56,7 @@ final class IsolationDetector {
      * @param sinceNanos when the suspicion began
      */
     boolean mayBeIsolated(long sinceNanos) {
-        boolean isSilent = failedProbes + doubtfulProbes > 1 && !hasAnswerSince(sinceNanos);
+        boolean isSilent = failedProbes + inconclusiveProbes > 1 && !hasAnswerSince(sinceNanos);
         boolean isUndecided =
                 failedProbes == FAILED_PROBES - 1 || failedProbes < FAILED_PROBES && isSilent;
         return isIsolated || isUndecided && members.clusterSize() >= MIN_CLUSTER_SIZE;
@@ -71,8 +71,8 @@ final class IsolationDetector {
      * from a false rumor and not exist at all, so the failure is only weak evidence that this node
      * is cut off.
      */
-    void doubtfulProbeFailed() {
-        doubtfulProbes++;
+    void inconclusiveProbeFailed() {
+        inconclusiveProbes++;
     }
 
     void probeFailed() {
@@ -91,7 +91,7 @@ final class IsolationDetector {
 
     void probeAnswered(NodeId member) {
         failedProbes = 0;
-        doubtfulProbes = 0;
+        inconclusiveProbes = 0;
         answeredNanos = context.now();
         if (isIsolated && answered.add(member)) {
             endIfAnswered();

@@ -211,7 +211,7 @@ final class Prober {
         if (isUnanswered && mayBeOwnFault(probe)) {
             isolation.probeFailed();
         } else if (isUnanswered) {
-            isolation.doubtfulProbeFailed();
+            isolation.inconclusiveProbeFailed();
         }
     }
 

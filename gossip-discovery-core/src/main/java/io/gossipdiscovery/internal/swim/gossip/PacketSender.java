@@ -116,14 +116,14 @@ public final class PacketSender {
     }
 
     public Message.Ping ping(NodeId to, long sequence) {
-        return new Message.Ping(sequence, members.viewHash(), heldVersion(to));
+        return new Message.Ping(sequence, members.viewHash(), knownVersion(to));
     }
 
     public Message.Ack ack(NodeId to, long sequence) {
-        return new Message.Ack(sequence, members.viewHash(), heldVersion(to));
+        return new Message.Ack(sequence, members.viewHash(), knownVersion(to));
     }
 
-    private long heldVersion(NodeId owner) {
+    private long knownVersion(NodeId owner) {
         TrackedMember member = members.get(owner.address());
         return member != null && member.id().equals(owner) ? member.metadataVersion() : 0;
     }

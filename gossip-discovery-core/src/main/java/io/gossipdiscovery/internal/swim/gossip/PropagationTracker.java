@@ -24,7 +24,7 @@ import java.util.Map;
 
 /**
  * Finds out which members have this node's latest metadata. Each ping and ack says which version
- * its sender holds. While a caller waits for a version to spread, this node pings the members that
+ * its sender knows. While a caller waits for a version to spread, this node pings the members that
  * seem to lack it, a few at a time, and sends them the metadata again.
  */
 public final class PropagationTracker {
@@ -34,7 +34,7 @@ public final class PropagationTracker {
      */
     static final int MAX_WAITS = 1024;
 
-    /** Pause between rounds of pings that ask members which metadata version they hold. */
+    /** Pause between rounds of pings that ask members which metadata version they know. */
     static final long ROUND_NANOS = 20_000_000L;
 
     /**
@@ -64,11 +64,11 @@ public final class PropagationTracker {
     private final MemberList members;
     private final PacketSender sender;
     private final List<Wait> waits = new ArrayList<>();
-    private final Map<NodeId, Holder> holders = new HashMap<>();
+    private final Map<NodeId, Receiver> receivers = new HashMap<>();
 
     /**
      * The id that this node had when members confirmed its metadata. If this node takes a new id,
-     * the confirmations in {@link #holders} no longer apply and are cleared.
+     * the confirmations in {@link #receivers} no longer apply and are cleared.
      */
     private @Nullable NodeId owner;
 
@@ -128,9 +128,9 @@ public final class PropagationTracker {
             }
         }
         if (packet.message() instanceof Message.Ping ping) {
-            heldVersionReceived(from, ping.heldVersion(), ping.viewHash());
+            knownVersionReceived(from, ping.knownVersion(), ping.viewHash());
         } else if (packet.message() instanceof Message.Ack ack) {
-            heldVersionReceived(from, ack.heldVersion(), ack.viewHash());
+            knownVersionReceived(from, ack.knownVersion(), ack.viewHash());
         }
     }
 
@@ -138,7 +138,7 @@ public final class PropagationTracker {
      * Records which version of this node's metadata a member has. If its member list hash equals
      * this node's, it must have the latest version.
      */
-    private void heldVersionReceived(NodeId member, long version, long viewHash) {
+    private void knownVersionReceived(NodeId member, long version, long viewHash) {
         boolean isEqualView = viewHash == members.viewHash();
         versionReceived(member, isEqualView ? members.self().metadataVersion() : version);
     }
@@ -150,9 +150,9 @@ public final class PropagationTracker {
                 || version > members.self().metadataVersion()) {
             return;
         }
-        Holder holder = holder(member);
-        if (version > holder.version) {
-            holder.version = version;
+        Receiver receiver = receiver(member);
+        if (version > receiver.version) {
+            receiver.version = version;
             endCompletedWaits();
         }
     }
@@ -175,29 +175,29 @@ public final class PropagationTracker {
                         members.self().metadataVersion());
         int share = members.live().size() / ROUNDS_FOR_ALL;
         members.live().stream()
-                .filter(member -> holder(member.id()).version < version)
+                .filter(member -> receiver(member.id()).version < version)
                 .filter(this::isPingDue)
-                .sorted(Comparator.comparingInt(member -> holder(member.id()).pings))
+                .sorted(Comparator.comparingInt(member -> receiver(member.id()).pings))
                 .limit(Math.max(MIN_PINGS, Math.min(share, MAX_PINGS)))
                 .forEach(this::ask);
     }
 
     private void ask(TrackedMember member) {
-        Holder holder = holder(member.id());
+        Receiver receiver = receiver(member.id());
         // Metadata that is too large for UDP is not mentioned in the first ping. Otherwise, all
         // members would fetch it from this node at once, instead of getting it from each other.
         // Later pings carry its version number, which makes the member fetch it.
         boolean isSmall = members.self().metadataBytes() <= sender.udpRoom();
-        sender.pingWithoutProbe(member, holder.pings > 0 || isSmall);
-        holder.pings++;
-        holder.askedNanos = context.now();
+        sender.pingWithoutProbe(member, receiver.pings > 0 || isSmall);
+        receiver.pings++;
+        receiver.askedNanos = context.now();
     }
 
     private boolean isPingDue(TrackedMember member) {
-        Holder holder = holder(member.id());
-        int backoff = Math.min(Math.max(0, holder.pings - PROMPT_PINGS), MAX_BACKOFF);
+        Receiver receiver = receiver(member.id());
+        int backoff = Math.min(Math.max(0, receiver.pings - PROMPT_PINGS), MAX_BACKOFF);
         long pauseNanos = context.config().nanos(PROBE_TIMEOUT) / 2 << backoff;
-        return context.now() - holder.askedNanos
+        return context.now() - receiver.askedNanos
                 >= sender.roundTrips().timeoutNanos(member, pauseNanos);
     }
 
@@ -215,7 +215,7 @@ public final class PropagationTracker {
         waits.remove(wait);
         if (waits.isEmpty()) {
             round.cancel();
-            holders.clear();
+            receivers.clear();
         }
         context.listeners().notify(l -> l.visibilityWaitEnded(wait.id, visibility));
     }
@@ -224,8 +224,8 @@ public final class PropagationTracker {
         clearAfterNewGeneration();
         int seen = 0;
         for (TrackedMember member : members.live()) {
-            Holder holder = holders.get(member.id());
-            seen += holder != null && holder.version >= wait.neededVersion() ? 1 : 0;
+            Receiver receiver = receivers.get(member.id());
+            seen += receiver != null && receiver.version >= wait.neededVersion() ? 1 : 0;
         }
         return new Visibility(seen, members.live().size());
     }
@@ -233,13 +233,13 @@ public final class PropagationTracker {
     private void clearAfterNewGeneration() {
         if (!members.self().id().equals(owner)) {
             owner = members.self().id();
-            holders.clear();
+            receivers.clear();
         }
     }
 
-    private Holder holder(NodeId member) {
+    private Receiver receiver(NodeId member) {
         clearAfterNewGeneration();
-        return holders.computeIfAbsent(member, unknown -> new Holder());
+        return receivers.computeIfAbsent(member, unknown -> new Receiver());
     }
 
     private final class Wait {
@@ -268,7 +268,7 @@ public final class PropagationTracker {
     /**
      * One member's progress: which metadata version it has confirmed, and how often it was asked.
      */
-    private static final class Holder {
+    private static final class Receiver {
         private long version;
         private int pings;
         private long askedNanos = Timers.NEVER;

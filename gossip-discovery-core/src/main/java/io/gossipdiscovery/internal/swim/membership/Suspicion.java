@@ -83,7 +83,7 @@ public final class Suspicion {
      * Called when no other member replies either, which suggests that this node's inbound traffic
      * is being lost.
      */
-    public void doubtFrozen() {
+    public void retractFrozen() {
         isFrozen = false;
     }
 

@@ -29,7 +29,7 @@ import java.util.zip.CRC32C;
  * format for both directions:
  *
  * <pre>{@code
- * return new Ping(codec.int64(sequence), codec.int64(viewHash), codec.varint(heldVersion));
+ * return new Ping(codec.int64(sequence), codec.int64(viewHash), codec.varint(knownVersion));
  * }</pre>
  *
  * <p>Reading checks each length and throws {@link InvalidPacketException}. Writing throws {@link

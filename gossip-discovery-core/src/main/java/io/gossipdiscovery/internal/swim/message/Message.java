@@ -25,10 +25,10 @@ import java.util.List;
  *   large metadata      B ── MetadataVersion of T, in any packet ──► A
  *                       A ── MetadataRequest(T) ──► B    B ── Gossip with the metadata ──► A
  *   read-only client    C ── ViewRequest ──► A     A ── View with everything it knows ──► C
- *                       C ── Query ──► A           A ── QueryReply ──► C
+ *                       C ── ReadRequest ──► A           A ── ReadResponse ──► C
  *   events              P ── Events ──► all members
  *                       A ── EventRequest(next) ──► P, acknowledges all before next
- *   question            A ── Question(s) ──► members       M ── Answer(s) ──► A
+ *   query            A ── Query(s) ──► members       M ── QueryResponse(s) ──► A
  *   wrong address       A cannot connect to an instance of T ── Unreachable(host, port) ──► T
  * </pre>
  */
@@ -48,14 +48,14 @@ public sealed interface Message {
      * Asks whether a node is alive.
      *
      * @param viewHash hash of all live members that the sender knows
-     * @param heldVersion version of the receiver's metadata that the sender holds, 0 for none
+     * @param knownVersion version of the receiver's metadata that the sender knows, 0 for none
      */
-    record Ping(long sequence, long viewHash, long heldVersion) implements Message {
+    record Ping(long sequence, long viewHash, long knownVersion) implements Message {
 
         @Override
         public Message readOrWrite(Codec codec) {
             return new Ping(
-                    codec.int64(sequence), codec.int64(viewHash), codec.varint(heldVersion));
+                    codec.int64(sequence), codec.int64(viewHash), codec.varint(knownVersion));
         }
     }
 
@@ -72,14 +72,15 @@ public sealed interface Message {
      *
      * @param sequence sequence number of the ping or request being answered
      * @param viewHash hash of all live members that the sender knows
-     * @param heldVersion version of the receiver's metadata that the sender holds, or 0 if it has
+     * @param knownVersion version of the receiver's metadata that the sender knows, or 0 if it has
      *     none
      */
-    record Ack(long sequence, long viewHash, long heldVersion) implements Message {
+    record Ack(long sequence, long viewHash, long knownVersion) implements Message {
 
         @Override
         public Message readOrWrite(Codec codec) {
-            return new Ack(codec.int64(sequence), codec.int64(viewHash), codec.varint(heldVersion));
+            return new Ack(
+                    codec.int64(sequence), codec.int64(viewHash), codec.varint(knownVersion));
         }
     }
 
@@ -235,23 +236,24 @@ public sealed interface Message {
      * Any other request of a read-only client. The protocol reads neither its content nor that of
      * the reply.
      */
-    record Query(byte[] content) implements Message {
+    record ReadRequest(byte[] content) implements Message {
         @Override
         public Message readOrWrite(Codec codec) {
-            return new Query(codec.content(content));
+            return new ReadRequest(codec.content(content));
         }
     }
 
     /**
-     * One part of the reply to a {@link Query}. The client concatenates the contents of the parts.
+     * One part of the reply to a {@link ReadRequest}. The client concatenates the contents of the
+     * parts.
      */
-    record QueryReply(int part, boolean isLast, byte[] content) implements Part {
+    record ReadResponse(int part, boolean isLast, byte[] content) implements Part {
         /** Maximum size of the content. A longer reply has several parts. */
         public static final int MAX_BYTES = 1 << 20;
 
         @Override
         public Message readOrWrite(Codec codec) {
-            return new QueryReply(
+            return new ReadResponse(
                     codec.int32(part), codec.flag(isLast), codec.bytes(content, MAX_BYTES));
         }
     }
@@ -362,26 +364,27 @@ public sealed interface Message {
         }
     }
 
-    /** A request from one application to another, which replies with an {@link Answer}. */
-    record Question(long sequence, String name, byte[] payload) implements Message {
-        public Question {
+    /** A request from one application to another, which replies with an {@link QueryResponse}. */
+    record Query(long sequence, String name, byte[] payload) implements Message {
+        public Query {
             Limits.checkMessage(name, payload);
         }
 
         @Override
         public Message readOrWrite(Codec codec) {
-            return new Question(codec.int64(sequence), codec.name(name), codec.content(payload));
+            return new Query(codec.int64(sequence), codec.name(name), codec.content(payload));
         }
     }
 
     /**
-     * The application's reply to the {@link Question} with the same sequence number. The payload is
+     * The application's reply to the {@link Query} with the same sequence number. The payload is
      * null if the application has no answer.
      */
-    record Answer(long sequence, byte @Nullable [] payload) implements Message {
+    record QueryResponse(long sequence, byte @Nullable [] payload) implements Message {
         @Override
         public Message readOrWrite(Codec codec) {
-            return new Answer(codec.int64(sequence), codec.payload(payload, Limits.PAYLOAD_BYTES));
+            return new QueryResponse(
+                    codec.int64(sequence), codec.payload(payload, Limits.PAYLOAD_BYTES));
         }
     }
 }

@@ -30,12 +30,12 @@ public final class MessageCodec {
                     new Message.Unreachable("", 0),
                     new Message.ViewRequest(),
                     new Message.View(0, false),
-                    new Message.Query(new byte[0]),
-                    new Message.QueryReply(0, false, new byte[0]),
+                    new Message.ReadRequest(new byte[0]),
+                    new Message.ReadResponse(0, false, new byte[0]),
                     new Message.Events(0, 0, 0, 0, false, List.of()),
                     new Message.EventRequest(0, 0),
-                    new Message.Question(0, "name", new byte[0]),
-                    new Message.Answer(0, null));
+                    new Message.Query(0, "name", new byte[0]),
+                    new Message.QueryResponse(0, null));
 
     /**
      * One prototype of each {@link EventItem} type, for {@link Codec#oneOf}. The position
@@ -62,12 +62,12 @@ public final class MessageCodec {
                 : MAX_ITEM_BYTES;
     }
 
-    /** Returns the bytes of application data in a question or an answer. */
+    /** Returns the bytes of application data in a query or a response. */
     public static int contentBytes(Message message) {
-        if (message instanceof Message.Question question) {
-            return Limits.utf8Length(question.name()) + question.payload().length;
+        if (message instanceof Message.Query query) {
+            return Limits.utf8Length(query.name()) + query.payload().length;
         }
-        return message instanceof Message.Answer answer && answer.payload() != null
+        return message instanceof Message.QueryResponse answer && answer.payload() != null
                 ? answer.payload().length
                 : 0;
     }

@@ -142,27 +142,27 @@ public interface SwimListener {
     default void eventsUnconfirmed(List<NodeId> members) {}
 
     /**
-     * A node has sent a question that the local application should answer. Reply with {@code
-     * Swim.answer}.
+     * A node has sent a query that the local application should answer. Reply with {@code
+     * Swim.respond}.
      */
-    default void questionReceived(NodeId asker, Message.Question question) {}
+    default void queryReceived(NodeId asker, Message.Query query) {}
 
     /**
-     * Called when a member answers a question that this node sent.
+     * Called when a member responds to a query that this node sent.
      *
-     * @param sequence the number that identifies the question
-     * @param payload the answer, or null if the member's application has none
+     * @param sequence the number that identifies the query
+     * @param payload the response, or null if the member's application has none
      */
-    default void answerReceived(long sequence, NodeId member, byte @Nullable [] payload) {}
+    default void responseReceived(long sequence, NodeId member, byte @Nullable [] payload) {}
 
     /**
-     * Called when this node stops waiting for answers to a request that the application sent with
-     * {@code Messaging.ask}. Either all recipients have answered, or the request has timed out.
+     * Called when this node stops waiting for responses to a request that the application sent with
+     * {@code Messaging.query}. Either all recipients have responded, or the request has timed out.
      *
      * @param sequence the number that identifies the request
-     * @param missing the members that did not answer
+     * @param missing the members that did not respond
      */
-    default void questionEnded(long sequence, List<NodeId> missing) {}
+    default void queryEnded(long sequence, List<NodeId> missing) {}
 
     /**
      * Called when this node has finished announcing that it is leaving, including the repeats that

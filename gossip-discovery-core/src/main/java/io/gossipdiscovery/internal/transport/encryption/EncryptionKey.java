@@ -70,7 +70,7 @@ public final class EncryptionKey {
 
     /**
      * Parses a configured key. The text is a cluster key (32 bytes in base64), a read-only key that
-     * permits only queries, or the word {@code plain} for no encryption.
+     * permits only requests, or the word {@code plain} for no encryption.
      *
      * @param cluster cluster name; the AES key is derived from both the secret and this name
      * @throws IllegalArgumentException if the text is not a valid key. The message omits the text

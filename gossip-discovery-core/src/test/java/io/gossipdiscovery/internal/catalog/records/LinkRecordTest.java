@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.gossipdiscovery.internal.common.Limits;
-import io.gossipdiscovery.model.HeldInstance;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalInstance;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.SiteLink;
@@ -53,13 +53,13 @@ class LinkRecordTest {
     @ParameterizedTest
     @ValueSource(strings = {"\n", "\ud83d\ude00", "\ud83d"})
     void allLinksFitBesideAllImportsWhateverTheirProblem(String piece) {
-        List<HeldInstance> held =
-                IntStream.range(1000, 1000 + Limits.HELD_INSTANCES)
+        List<ExternalInstance> external =
+                IntStream.range(1000, 1000 + Limits.EXTERNAL_INSTANCES)
                         .mapToObj(
                                 i ->
-                                        new HeldInstance(
+                                        new ExternalInstance(
                                                 Instance.of("orders", "" + i, "host", 80),
-                                                Holding.ELSEWHERE,
+                                                ExternalState.ELSEWHERE,
                                                 1,
                                                 false))
                         .toList();
@@ -68,7 +68,7 @@ class LinkRecordTest {
                         1,
                         new TreeMap<>(),
                         List.of(),
-                        held,
+                        external,
                         links(SiteLink.MAX_LINKS, piece.repeat(5000)));
 
         assertThat(TestRecords.decode(1, TestRecords.encode(metadata), dropped::add))

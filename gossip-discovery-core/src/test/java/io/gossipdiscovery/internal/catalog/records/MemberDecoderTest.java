@@ -11,8 +11,8 @@ import io.gossipdiscovery.internal.swim.message.MetadataRecord;
 import io.gossipdiscovery.internal.swim.message.RecordKey;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
-import io.gossipdiscovery.model.HeldInstance;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalInstance;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
@@ -42,19 +42,20 @@ class MemberDecoderTest {
 
     @Test
     void onlyAChangedRecordIsDecodedAgain() {
-        announce(List.of(own("a"), own("b"), own("c")), List.of(held("x"), held("z")));
+        announce(List.of(own("a"), own("b"), own("c")), List.of(external("x"), external("z")));
         Member before = node.member(OWNER);
         Member other = node.member(OTHER);
 
         announce(
                 List.of(own("b"), own("c").withVersion("2")),
-                List.of(held("x"), held("y"), held("z")));
+                List.of(external("x"), external("y"), external("z")));
 
         Member after = node.member(OWNER);
         assertThat(after.instances()).containsExactly(own("b"), own("c").withVersion("2"));
-        assertThat(after.held()).containsExactly(held("x"), held("y"), held("z"));
+        assertThat(after.externalInstances())
+                .containsExactly(external("x"), external("y"), external("z"));
         assertThat(after.instances().get(0)).isSameAs(before.instances().get(1));
-        assertThat(after.held().get(2)).isSameAs(before.held().get(1));
+        assertThat(after.externalInstances().get(2)).isSameAs(before.externalInstances().get(1));
         assertThat(node.member(OTHER)).isSameAs(other);
     }
 
@@ -78,17 +79,17 @@ class MemberDecoderTest {
             Collections.shuffle(ids, random);
             List<Instance> own =
                     ids.stream().limit(random.nextInt(7)).map(MemberDecoderTest::own).toList();
-            List<HeldInstance> held =
+            List<ExternalInstance> external =
                     ids.stream()
                             .skip(random.nextInt(7))
                             .sorted()
-                            .map(MemberDecoderTest::held)
+                            .map(MemberDecoderTest::external)
                             .toList();
 
-            announce(own, held);
+            announce(own, external);
 
             assertThat(node.member(OWNER).instances()).isEqualTo(own);
-            assertThat(node.member(OWNER).held()).isEqualTo(held);
+            assertThat(node.member(OWNER).externalInstances()).isEqualTo(external);
         }
         assertThat(node.rejections).isEmpty();
     }
@@ -110,14 +111,14 @@ class MemberDecoderTest {
 
     @Test
     void aDuplicateIsUsedOnceTheOriginalHasGone() {
-        HeldInstance later = new HeldInstance(own("x"), Holding.ELSEWHERE, 2, false);
-        MetadataRecord duplicate = record(RecordCodec.HELD_INSTANCE, 1, later);
+        ExternalInstance later = new ExternalInstance(own("x"), ExternalState.ELSEWHERE, 2, false);
+        MetadataRecord duplicate = record(RecordCodec.EXTERNAL_INSTANCE, 1, later);
 
-        receive(node, record(RecordCodec.HELD_INSTANCE, 0, held("x")), duplicate);
-        assertThat(node.member(OWNER).held()).containsExactly(held("x"));
+        receive(node, record(RecordCodec.EXTERNAL_INSTANCE, 0, external("x")), duplicate);
+        assertThat(node.member(OWNER).externalInstances()).containsExactly(external("x"));
         receive(node, duplicate);
 
-        assertThat(node.member(OWNER).held()).containsExactly(later);
+        assertThat(node.member(OWNER).externalInstances()).containsExactly(later);
         assertThat(node.rejections).containsExactly(DropReason.INVALID_INSTANCE);
     }
 
@@ -144,16 +145,17 @@ class MemberDecoderTest {
                                 record(RecordCodec.LABELS, 0, new RecordCodec.Labels(entries)),
                                 record(RecordCodec.INSTANCE, 0, instance),
                                 record(
-                                        RecordCodec.HELD_INSTANCE,
+                                        RecordCodec.EXTERNAL_INSTANCE,
                                         0,
-                                        new HeldInstance(instance, Holding.BESIDE, 1, false))))
+                                        new ExternalInstance(
+                                                instance, ExternalState.BESIDE, 1, false))))
                 .allMatch(it -> RecordCodec.HINTS.decodedBytes(it) > 200 * 150);
     }
 
-    private void announce(List<Instance> own, List<HeldInstance> held) {
+    private void announce(List<Instance> own, List<ExternalInstance> external) {
         receive(
                 node,
-                encoder.encode(own, held, List.of(), List.of()).toArray(MetadataRecord[]::new));
+                encoder.encode(own, external, List.of(), List.of()).toArray(MetadataRecord[]::new));
     }
 
     private void receive(TestNode receiver, MetadataRecord... records) {
@@ -174,7 +176,7 @@ class MemberDecoderTest {
         return Instance.of("db", id, "10.9.0.1", 5432);
     }
 
-    private static HeldInstance held(String id) {
-        return new HeldInstance(own(id), Holding.ELSEWHERE, 1, false);
+    private static ExternalInstance external(String id) {
+        return new ExternalInstance(own(id), ExternalState.ELSEWHERE, 1, false);
     }
 }

@@ -22,7 +22,7 @@ public final class TestRecords {
         return new MemberMetadata(
                 it.version(),
                 WireVersions.CURRENT,
-                encoder.encode(it.instances(), it.held(), it.links(), it.problems()));
+                encoder.encode(it.instances(), it.externalInstances(), it.links(), it.problems()));
     }
 
     public static byte[] encode(NodeMetadata metadata) {

@@ -235,16 +235,16 @@ class PropagationTest {
     }
 
     @Test
-    void pingsAndAcksContainTheHeldMetadataVersion() {
+    void pingsAndAcksContainTheKnownMetadataVersion() {
         TestNode node = TestNode.withMembers(A);
         node.receive(A, TestNode.metadata(A, 5, "service"));
         node.sent.clear();
         node.receive(A, new Message.Ping(1, 0, 0));
-        assertThat(node.takeSent(Message.Ack.class).get(0).heldVersion()).isEqualTo(5);
+        assertThat(node.takeSent(Message.Ack.class).get(0).knownVersion()).isEqualTo(5);
         node.receive(nodeId(2, 101), new Message.Ping(2, 0, 0));
-        assertThat(node.takeSent(Message.Ack.class).get(0).heldVersion()).isZero();
+        assertThat(node.takeSent(Message.Ack.class).get(0).knownVersion()).isZero();
         node.swim.checkNow(node.now, A.address());
-        assertThat(node.takeSent(Message.Ping.class).get(0).heldVersion()).isEqualTo(5);
+        assertThat(node.takeSent(Message.Ping.class).get(0).knownVersion()).isEqualTo(5);
     }
 
     private static TestNode withService(NodeId... members) {
@@ -253,7 +253,7 @@ class PropagationTest {
         return node;
     }
 
-    /** Returns a node that probes so rarely that each ping asks for the held metadata version. */
+    /** Returns a node that probes so rarely that each ping asks for the known metadata version. */
     private static TestNode withoutProbes(NodeId... members) {
         NodeConfig rareProbes =
                 NodeConfig.lan()

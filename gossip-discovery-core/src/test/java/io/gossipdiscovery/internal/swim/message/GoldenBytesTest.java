@@ -5,10 +5,10 @@ import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.catalog.records.TestRecords;
-import io.gossipdiscovery.internal.report.EndedInstance;
+import io.gossipdiscovery.internal.report.TerminatedInstance;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.HeldInstance;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalInstance;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
@@ -82,19 +82,19 @@ class GoldenBytesTest {
                                 + node
                                 + "05c801");
         assertThat(body(packet(new Message.EventRequest(4, 200)))).isEqualTo("04c801");
-        assertThat(body(packet(new Message.Question(9, "q", new byte[] {7}))))
+        assertThat(body(packet(new Message.Query(9, "q", new byte[] {7}))))
                 .isEqualTo("0000000000000009" + "0171" + "0207");
-        assertThat(body(packet(new Message.Answer(9, new byte[0]))))
+        assertThat(body(packet(new Message.QueryResponse(9, new byte[0]))))
                 .isEqualTo("000000000000000901");
-        byte[] packet = packet(new Message.Answer(9, null));
+        byte[] packet = packet(new Message.QueryResponse(9, null));
         assertThat(packet[40]).isEqualTo((byte) 20);
         assertThat(body(packet)).isEqualTo("000000000000000900");
     }
 
     @Test
-    void aQueryAndItsReply() {
-        assertThat(body(packet(new Message.Query(new byte[] {7})))).isEqualTo("0207");
-        assertThat(body(packet(new Message.QueryReply(2, true, new byte[] {7}))))
+    void aReadOnlyRequestAndItsResponse() {
+        assertThat(body(packet(new Message.ReadRequest(new byte[] {7})))).isEqualTo("0207");
+        assertThat(body(packet(new Message.ReadResponse(2, true, new byte[] {7}))))
                 .isEqualTo("00000002" + "01" + "0107");
     }
 
@@ -149,12 +149,12 @@ class GoldenBytesTest {
     }
 
     @Test
-    void heldInstancesAndTheirChanges() {
+    void externalInstancesAndTheirChanges() {
         String node = "040a0000011f0a0102030405060708";
         Instance imported =
                 Instance.of("s", "i", "h", 8080)
                         .withRemote(new Instance.Remote("u", false, true, 9));
-        var held = new HeldInstance(imported, Holding.ELSEWHERE, 200, true);
+        var external = new ExternalInstance(imported, ExternalState.ELSEWHERE, 200, true);
         var link =
                 new SiteLink(
                         "e",
@@ -165,7 +165,7 @@ class GoldenBytesTest {
                         Duration.ofMillis(80),
                         "p");
         var metadata =
-                new NodeMetadata(1, new TreeMap<>(), List.of(), List.of(held), List.of(link));
+                new NodeMetadata(1, new TreeMap<>(), List.of(), List.of(external), List.of(link));
         assertThat(hex(TestRecords.encode(metadata)))
                 .isEqualTo(
                         "0101"
@@ -199,14 +199,14 @@ class GoldenBytesTest {
                                         it.getClass().getSimpleName()));
         assertThat(kinds)
                 .hasToString(
-                        "{1=Ping, 2=PingRequest, 3=Ack, 4=Nack, 5=Gossip, 6=Announcement, 7=MetadataRequest, 8=Replaced, 9=SyncRequest, 10=SyncReply, 11=Pull, 12=Unreachable, 13=ViewRequest, 14=View, 15=Query, 16=QueryReply, 17=Events, 18=EventRequest, 19=Question, 20=Answer}");
-        assertThat(Arrays.toString(EndedInstance.Cause.values()))
+                        "{1=Ping, 2=PingRequest, 3=Ack, 4=Nack, 5=Gossip, 6=Announcement, 7=MetadataRequest, 8=Replaced, 9=SyncRequest, 10=SyncReply, 11=Pull, 12=Unreachable, 13=ViewRequest, 14=View, 15=ReadRequest, 16=ReadResponse, 17=Events, 18=EventRequest, 19=Query, 20=QueryResponse}");
+        assertThat(Arrays.toString(TerminatedInstance.Cause.values()))
                 .startsWith("[DEREGISTERED, LEFT, DIED, REPLACED, UNKNOWN");
         assertThat(Arrays.toString(FailureEvidence.values()))
                 .startsWith("[NO_REPLY, FROZEN, CONNECTION_REFUSED");
         assertThat(Arrays.toString(SiteLink.State.values()))
                 .startsWith("[LINKED, CONNECTING, DISCONNECTED, EXPORT_ONLY");
-        assertThat(Arrays.toString(Holding.values()))
+        assertThat(Arrays.toString(ExternalState.values()))
                 .startsWith("[BESIDE, ELSEWHERE, OVERDUE, UNREACHABLE");
         assertThat(Arrays.toString(MemberStatus.values()))
                 .startsWith("[ALIVE, SUSPECT, DEAD, LEFT");

@@ -44,14 +44,14 @@ final class Samples {
                 new Message.Replaced(7, 8),
                 new Message.ViewRequest(),
                 new Message.View(15, true),
-                new Message.Query(new byte[] {1, 2}),
-                new Message.QueryReply(3, true, new byte[200]),
+                new Message.ReadRequest(new byte[] {1, 2}),
+                new Message.ReadResponse(3, true, new byte[200]),
                 new Message.Events(0, 1, 2, 3, true, List.of()),
                 new Message.Events(1, 200, 3000, 200, false, events()),
                 new Message.EventRequest(16, 170_000),
-                new Message.Question(17, "a €", new byte[200]),
-                new Message.Answer(18, new byte[0]),
-                new Message.Answer(19, null));
+                new Message.Query(17, "a €", new byte[200]),
+                new Message.QueryResponse(18, new byte[0]),
+                new Message.QueryResponse(19, null));
     }
 
     private static List<Message.EventItem> events() {

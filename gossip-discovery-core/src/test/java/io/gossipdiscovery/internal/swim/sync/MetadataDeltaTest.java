@@ -10,8 +10,8 @@ import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
-import io.gossipdiscovery.model.HeldInstance;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalInstance;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
@@ -102,16 +102,19 @@ class MetadataDeltaTest {
     @Test
     void aDeltaCannotBringAnInstanceThatTheWholeCouldNot() {
         node.receive(OWNER, whole(version(1, "a")));
-        HeldInstance local =
-                new HeldInstance(
-                        Instance.of("db", "b", "169.254.169.254", 80), Holding.ELSEWHERE, 1, false);
+        ExternalInstance local =
+                new ExternalInstance(
+                        Instance.of("db", "b", "169.254.169.254", 80),
+                        ExternalState.ELSEWHERE,
+                        1,
+                        false);
 
         node.receive(
                 OWNER,
                 delta(
                         version(1, "a"),
                         new NodeMetadata(
-                                2, LABELS, List.of(), List.of(held("a"), local), List.of())));
+                                2, LABELS, List.of(), List.of(external("a"), local), List.of())));
 
         assertThat(known(node)).isEqualTo(version(2, "a"));
         assertThat(node.rejections).containsExactly(DropReason.INVALID_INSTANCE);
@@ -129,40 +132,42 @@ class MetadataDeltaTest {
     }
 
     @Test
-    void aNodeReplacesAForgedDeltaInItsNameAndKeepsWhatItHolds() {
-        node.setInstances(List.of(), List.of(held("a")), List.of());
+    void aNodeReplacesAForgedDeltaInItsNameAndKeepsItsExternalInstances() {
+        node.setInstances(List.of(), List.of(external("a")), List.of());
 
         node.receive(OWNER, new Rumor.MetadataDelta(SELF, 2, 7, 0, List.of()));
 
         assertThat(node.member(SELF).metadata().orElseThrow().version()).isEqualTo(8);
-        assertThat(node.member(SELF).held()).containsExactly(held("a"));
+        assertThat(node.member(SELF).externalInstances()).containsExactly(external("a"));
     }
 
     @Test
     void manyRemovalsDoNotHoldBackANewInstance() {
         for (int i = 0; i < 100; i++) {
-            node.setInstances(List.of(), List.of(held("gone-" + i)), List.of());
+            node.setInstances(List.of(), List.of(external("gone-" + i)), List.of());
         }
         node.run(400);
 
-        node.setInstances(List.of(), List.of(held("gone-99"), held("new")), List.of());
+        node.setInstances(List.of(), List.of(external("gone-99"), external("new")), List.of());
         node.run(400);
 
-        assertThat(node.member(SELF).held()).contains(held("new"));
+        assertThat(node.member(SELF).externalInstances()).contains(external("new"));
     }
 
     @Test
-    void aWithdrawalOfAnotherNodesInstanceDoesNotWait() {
-        List<HeldInstance> held = new ArrayList<>();
+    void aDeregistrationOfAnotherNodesInstanceDoesNotWait() {
+        List<ExternalInstance> external = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
-            held.add(held("new-" + i));
-            node.setInstances(List.of(), held, List.of());
+            external.add(external("new-" + i));
+            node.setInstances(List.of(), external, List.of());
         }
-        held.add(new HeldInstance(held("other").instance(), Holding.ELSEWHERE, 2, true));
+        external.add(
+                new ExternalInstance(
+                        external("other").instance(), ExternalState.ELSEWHERE, 2, true));
 
-        node.setInstances(List.of(), held, List.of());
+        node.setInstances(List.of(), external, List.of());
 
-        assertThat(node.member(SELF).held()).isEqualTo(held);
+        assertThat(node.member(SELF).externalInstances()).isEqualTo(external);
     }
 
     private static Rumor.Metadata withUnknownRecord(Rumor.Metadata rumor) {
@@ -176,18 +181,18 @@ class MetadataDeltaTest {
     }
 
     private static NodeMetadata random(long version, Random random) {
-        List<HeldInstance> held = new ArrayList<>();
+        List<ExternalInstance> external = new ArrayList<>();
         for (String id : List.of("a", "b", "c", "d")) {
             if (random.nextInt(4) > 0) {
-                held.add(
-                        new HeldInstance(
-                                held(id).instance(),
-                                Holding.BESIDE,
+                external.add(
+                        new ExternalInstance(
+                                external(id).instance(),
+                                ExternalState.BESIDE,
                                 1 + random.nextInt(2),
                                 random.nextInt(5) == 0));
             }
         }
-        List<Instance> own = random.nextBoolean() ? List.of() : List.of(held("own").instance());
+        List<Instance> own = random.nextBoolean() ? List.of() : List.of(external("own").instance());
         List<SiteLink> links = new ArrayList<>();
         for (String site : List.of("ap", "us")) {
             if (random.nextBoolean()) {
@@ -202,7 +207,7 @@ class MetadataDeltaTest {
                                 ""));
             }
         }
-        return new NodeMetadata(version, LABELS, own, held, links);
+        return new NodeMetadata(version, LABELS, own, external, links);
     }
 
     private static NodeMetadata version(long version, String... ids) {
@@ -210,13 +215,13 @@ class MetadataDeltaTest {
                 version,
                 LABELS,
                 List.of(),
-                Arrays.stream(ids).map(MetadataDeltaTest::held).toList(),
+                Arrays.stream(ids).map(MetadataDeltaTest::external).toList(),
                 List.of());
     }
 
-    private static HeldInstance held(String id) {
-        return new HeldInstance(
-                Instance.of("DB", id, "10.9.0.1", 5432), Holding.ELSEWHERE, 1, false);
+    private static ExternalInstance external(String id) {
+        return new ExternalInstance(
+                Instance.of("DB", id, "10.9.0.1", 5432), ExternalState.ELSEWHERE, 1, false);
     }
 
     private static Rumor.Metadata whole(NodeMetadata metadata) {

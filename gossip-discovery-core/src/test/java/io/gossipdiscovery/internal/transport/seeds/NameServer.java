@@ -67,7 +67,7 @@ final class NameServer implements AutoCloseable {
         out.writeShort(1);
         out.writeShort(now.size());
         out.writeInt(0);
-        out.write(query, HEADER_BYTES, questionEnd(query) - HEADER_BYTES);
+        out.write(query, HEADER_BYTES, queryEnd(query) - HEADER_BYTES);
         for (Srv record : now) {
             byte[] target = name(record.target());
             out.writeShort(0xc000 | HEADER_BYTES); // the name that was asked for
@@ -82,7 +82,7 @@ final class NameServer implements AutoCloseable {
         return bytes.toByteArray();
     }
 
-    private static int questionEnd(byte[] query) {
+    private static int queryEnd(byte[] query) {
         int at = HEADER_BYTES;
         while (query[at] != 0) {
             at += query[at] + 1;

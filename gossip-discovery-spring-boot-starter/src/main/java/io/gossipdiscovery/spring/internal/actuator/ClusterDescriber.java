@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.internal.actuator;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.balancer.CallStatistics;
 import io.gossipdiscovery.internal.balancer.CallStatistics.Outlier;
 import io.gossipdiscovery.internal.balancer.Ejection;
@@ -13,18 +13,18 @@ import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.SimilarNames;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.report.EndedInstance;
-import io.gossipdiscovery.internal.report.EndedInstance.Cause;
 import io.gossipdiscovery.internal.report.Explanation.Status;
+import io.gossipdiscovery.internal.report.TerminatedInstance;
+import io.gossipdiscovery.internal.report.TerminatedInstance.Cause;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EjectionDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
-import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.HolderDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.MemberDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.RegistrarDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ExplanationDescriptor.CallDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.EndDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.ServiceState;
@@ -74,7 +74,7 @@ final class ClusterDescriber {
     private final ApplicationRouting routing;
     private final List<Member> members;
     private final Catalog catalog;
-    private final Function<String, Route> routes;
+    private final Function<String, Selection> selections;
     private final long nowNanos = System.nanoTime();
     private final Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
 
@@ -85,7 +85,7 @@ final class ClusterDescriber {
     private final Map<Key, Figures> figures = new LinkedHashMap<>();
 
     /** The instances that stopped in the last hour, keyed by service name, most recent first. */
-    private final Map<String, List<EndedInstance>> ended =
+    private final Map<String, List<TerminatedInstance>> ended =
             new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
     private final Map<String, Tries> tries = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -102,20 +102,20 @@ final class ClusterDescriber {
         // Read the stopped instances after the members. An instance is recorded as stopped before
         // it is removed from the members, so one that stops right now appears in at least one of
         // the two lists.
-        for (EndedInstance it : running.diagnostics().endedInstances()) {
+        for (TerminatedInstance it : running.diagnostics().terminatedInstances()) {
             ended.computeIfAbsent(it.instance().service(), name -> new ArrayList<>()).add(0, it);
         }
         catalog = running.catalog();
         Router local = routing.router().withoutFailover();
-        Map<String, Route> known = new HashMap<>();
-        routes =
+        Map<String, Selection> known = new HashMap<>();
+        selections =
                 service ->
                         known.computeIfAbsent(
                                 service,
                                 name ->
                                         isInOtherRegistry(name)
-                                                ? local.route(catalog, name)
-                                                : routing.route(catalog, name, nowNanos));
+                                                ? local.select(catalog, name)
+                                                : routing.select(catalog, name, nowNanos));
         called.list(now).forEach(it -> tries.put(it.service(), it));
         for (String service : catalog.services()) {
             addRoute(service);
@@ -150,7 +150,7 @@ final class ClusterDescriber {
     }
 
     private void addRoute(String service) {
-        Route route = routes.apply(service);
+        Selection selection = selections.apply(service);
         Optional<Snapshot> calls =
                 routing.balancer(service).map(it -> it.balancer().snapshot(nowNanos));
         Set<Target> shown = new HashSet<>();
@@ -166,9 +166,9 @@ final class ClusterDescriber {
                         figures.put(Key.of(entry), new Figures(entry, seen));
                     }
                 };
-        route.entries().forEach(entry -> add.accept(entry, null));
-        route.leftOut().forEach(add);
-        route.remoteLeftOut().forEach(add);
+        selection.entries().forEach(entry -> add.accept(entry, null));
+        selection.leftOut().forEach(add);
+        selection.remoteLeftOut().forEach(add);
     }
 
     /**
@@ -179,7 +179,7 @@ final class ClusterDescriber {
     int version() {
         int hash = ended.values().stream().mapToInt(List::size).sum();
         for (Tries it : tries.values()) {
-            List<EndedInstance> ends = ended.getOrDefault(it.service(), List.of());
+            List<TerminatedInstance> ends = ended.getOrDefault(it.service(), List.of());
             boolean isAfterEnd = ends.isEmpty() || it.last().isAfter(ends.get(0).at());
             hash += Objects.hash(it.service(), it.found(), it.first(), isAfterEnd);
         }
@@ -213,7 +213,7 @@ final class ClusterDescriber {
     }
 
     @Nullable SitesDescriptor sites() {
-        return SitesDescriptor.of(catalog, members, routes);
+        return SitesDescriptor.of(catalog, members, selections);
     }
 
     /**
@@ -262,7 +262,7 @@ final class ClusterDescriber {
         }
         Set<NodeId> ids = members.stream().map(Member::id).collect(Collectors.toSet());
         for (CatalogEntry it : localEntries) {
-            if (it.isHeld() || !ids.contains(it.node())) {
+            if (it.isExternal() || !ids.contains(it.node())) {
                 listOf.apply(it.instance().service()).add(describe(it.instance().service(), it));
             }
         }
@@ -287,7 +287,7 @@ final class ClusterDescriber {
         Stream.concat(
                         tries.keySet().stream().filter(it -> catalog.all(it).isEmpty()),
                         catalog.services().stream()
-                                .filter(it -> routes.apply(it).failover().isPresent()))
+                                .filter(it -> selections.apply(it).failover().isPresent()))
                 .forEach(service -> services.putIfAbsent(service, List.of()));
         return services;
     }
@@ -327,11 +327,11 @@ final class ClusterDescriber {
             Map<String, List<InstanceDescriptor>> services,
             List<CatalogEntry> remote) {
         List<InstanceDescriptor> instances = services.getOrDefault(name, List.of());
-        List<EndedInstance> ends = ended.getOrDefault(name, List.of());
+        List<TerminatedInstance> ends = ended.getOrDefault(name, List.of());
         Instant lastEnd = ends.isEmpty() ? null : ends.get(0).at();
         Tries tried = tries.get(name);
         ServiceState state = state(instances, lastEnd, tried);
-        FailoverDescriptor failover = FailoverDescriptor.of(routes.apply(name)).orElse(null);
+        FailoverDescriptor failover = FailoverDescriptor.of(selections.apply(name)).orElse(null);
         if (failover != null && failover.here() == 0) {
             state = failover.lastResort() ? ServiceState.NO_REPLY : ServiceState.FAILED_OVER;
         }
@@ -421,9 +421,9 @@ final class ClusterDescriber {
         Optional<Member> member =
                 members.stream().filter(it -> it.id().equals(entry.node())).findAny();
         String name = member.map(Member::name).orElse(entry.node().address().toString());
-        HolderDescriptor holder =
-                entry.isHeld() ? new HolderDescriptor(name, !entry.isAnnounced()) : null;
-        return describe(askedName, entry.node(), entry.instance(), entry.state(), null, holder);
+        RegistrarDescriptor registrar =
+                entry.isExternal() ? new RegistrarDescriptor(name, !entry.isRegistered()) : null;
+        return describe(askedName, entry.node(), entry.instance(), entry.state(), null, registrar);
     }
 
     /**
@@ -436,7 +436,7 @@ final class ClusterDescriber {
             Instance instance,
             InstanceState known,
             @Nullable Instant knownSince,
-            @Nullable HolderDescriptor holder) {
+            @Nullable RegistrarDescriptor registrar) {
         Answer answer = answers.get(new Key(node, instance.key()));
         EjectionDescriptor ejected =
                 answer == null || answer.ejection == null ? null : ejection(answer.ejection);
@@ -466,7 +466,7 @@ final class ClusterDescriber {
                 registry == null ? null : registry.override(instance.key()).orElse(null),
                 ejected,
                 null,
-                holder);
+                registrar);
     }
 
     private EjectionDescriptor ejection(Ejection ejection) {

@@ -5,12 +5,12 @@ import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.CallStatistics;
 import io.gossipdiscovery.internal.catalog.ClientView;
-import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.internal.report.Explanation;
 import io.gossipdiscovery.internal.report.Explanation.Agreement;
 import io.gossipdiscovery.internal.report.Explanation.Status;
 import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.internal.report.SettingsComparison;
+import io.gossipdiscovery.internal.report.TerminatedInstance;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -121,15 +121,15 @@ public record ClusterDescriptor(
     /**
      * An instance of a service.
      *
-     * @param node gossip address of the node that announces the instance
+     * @param node gossip address of the node that registers the instance
      * @param since when this node saw the instance enter its current state
      * @param callable whether this application's load balancer may choose the instance now
      * @param reason why the instance gets no calls. Null for a callable instance, and for a dead
      *     instance that is no longer in the catalog
      * @param override status that an operator set manually in this application's registry, or null
      * @param ended when and why the instance stopped, if its node is no longer a member
-     * @param holder the bridge or agent that announces the instance, if the instance's process runs
-     *     no node itself
+     * @param registrar the bridge or agent that registers the instance, if the instance's process
+     *     runs no node itself
      */
     public record InstanceDescriptor(
             String id,
@@ -146,8 +146,8 @@ public record ClusterDescriptor(
             @Nullable InstanceStatus override,
             @Nullable EjectionDescriptor ejection,
             @Nullable EndDescriptor ended,
-            @Nullable HolderDescriptor holder) {
-        static InstanceDescriptor of(EndedInstance dead) {
+            @Nullable RegistrarDescriptor registrar) {
+        static InstanceDescriptor of(TerminatedInstance dead) {
             Instance instance = dead.instance();
             return new InstanceDescriptor(
                     instance.id(),
@@ -172,9 +172,9 @@ public record ClusterDescriptor(
          * of the service has the same host and port, or the same gossip address.
          */
         static boolean wasRestarted(
-                EndedInstance dead,
+                TerminatedInstance dead,
                 List<InstanceDescriptor> present,
-                List<EndedInstance> latestFirst) {
+                List<TerminatedInstance> latestFirst) {
             return Stream.concat(
                             present.stream(),
                             latestFirst.stream()
@@ -190,14 +190,14 @@ public record ClusterDescriptor(
     }
 
     /**
-     * A node that announces an instance on behalf of another process, such as a bridge for a Eureka
+     * A node that registers an instance on behalf of another process, such as a bridge for a Eureka
      * client.
      *
      * @param name the name of the member, or its address
      * @param gone whether the node has died, left or restarted, and no other node has taken over
      *     the instance
      */
-    public record HolderDescriptor(String name, boolean gone) {}
+    public record RegistrarDescriptor(String name, boolean gone) {}
 
     /**
      * Statistics about this application's recent calls to one instance.

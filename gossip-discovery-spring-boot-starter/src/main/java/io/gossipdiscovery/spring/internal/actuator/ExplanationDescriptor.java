@@ -2,8 +2,8 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 
-import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.internal.report.Explanation;
+import io.gossipdiscovery.internal.report.TerminatedInstance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
@@ -94,7 +94,7 @@ public record ExplanationDescriptor(
      * @param atAddress the history recorded for the address at which the instance's node ran. It
      *     may include other processes that used the same address earlier or later
      */
-    static ExplanationDescriptor of(EndedInstance ended, Explanation atAddress) {
+    static ExplanationDescriptor of(TerminatedInstance ended, Explanation atAddress) {
         List<StepDescriptor> steps = new ArrayList<>();
         boolean isItsHistory =
                 atAddress.member().map(it -> it.id().equals(ended.node())).orElse(false);

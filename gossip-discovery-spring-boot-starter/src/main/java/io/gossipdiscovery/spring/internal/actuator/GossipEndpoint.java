@@ -99,7 +99,7 @@ public final class GossipEndpoint {
         }
         return Optional.<Object>empty()
                 .or(() -> explainMember(running, name))
-                .or(() -> explainEnded(running, name))
+                .or(() -> explainTerminated(running, name))
                 .or(() -> describer(running).service(name))
                 .orElse(null);
     }
@@ -180,8 +180,9 @@ public final class GossipEndpoint {
                                                 .orElse(null)));
     }
 
-    private static Optional<ExplanationDescriptor> explainEnded(RunningNode running, String name) {
-        return running.diagnostics().endedInstances().stream()
+    private static Optional<ExplanationDescriptor> explainTerminated(
+            RunningNode running, String name) {
+        return running.diagnostics().terminatedInstances().stream()
                 .filter(it -> it.instance().id().equals(name) || it.instance().name().equals(name))
                 .reduce((earlier, later) -> later)
                 .map(

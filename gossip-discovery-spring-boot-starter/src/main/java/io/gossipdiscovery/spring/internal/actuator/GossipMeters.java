@@ -266,7 +266,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     private static long count(Catalog catalog, InstanceStatus status) {
         return catalog.services().stream()
                 .flatMap(service -> catalog.all(service).stream())
-                .filter(entry -> entry.isAnnounced() || entry.isHeld())
+                .filter(entry -> entry.isRegistered() || entry.isExternal())
                 .filter(entry -> entry.site().isEmpty() && entry.instance().status() == status)
                 .count();
     }

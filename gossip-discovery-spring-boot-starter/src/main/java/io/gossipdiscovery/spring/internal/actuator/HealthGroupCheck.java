@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
-import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
+import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
 
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
@@ -32,8 +32,8 @@ public final class HealthGroupCheck extends StatusCheck {
 
     /**
      * The name of Spring Boot's readiness health indicator, which this check ignores. The instance
-     * is announced as ready in response to Spring's readiness event. At that moment, the indicator
-     * is not UP yet, so checking it would block the announcement.
+     * is registered as ready in response to Spring's readiness event. At that moment, the indicator
+     * is not UP yet, so checking it would block the registration.
      */
     private static final String READINESS_STATE = "readinessState";
 

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
-import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
+import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
 
 import org.springframework.boot.actuate.endpoint.SanitizableData;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;

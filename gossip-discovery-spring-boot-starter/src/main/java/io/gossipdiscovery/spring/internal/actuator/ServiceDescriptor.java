@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
-import io.gossipdiscovery.internal.report.EndedInstance;
+import io.gossipdiscovery.internal.report.TerminatedInstance;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
@@ -85,9 +85,9 @@ public record ServiceDescriptor(
             String node,
             Instant started,
             Instant at,
-            EndedInstance.Cause cause,
+            TerminatedInstance.Cause cause,
             @Nullable FailureEvidence evidence) {
-        static EndDescriptor of(EndedInstance ended) {
+        static EndDescriptor of(TerminatedInstance ended) {
             return new EndDescriptor(
                     ended.instance().name(),
                     ended.node().address().toString(),

@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.internal.actuator;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -40,10 +40,10 @@ public record SitesDescriptor(
      * Describes the sites in a catalog, or returns null if this cluster has no link to another
      * site.
      *
-     * @param routes returns this application's route for a service name
+     * @param selections returns this application's selection for a service name
      */
     public static @Nullable SitesDescriptor of(
-            Catalog catalog, List<Member> members, Function<String, Route> routes) {
+            Catalog catalog, List<Member> members, Function<String, Selection> selections) {
         if (catalog.home().isEmpty()) {
             return null;
         }
@@ -51,14 +51,14 @@ public record SitesDescriptor(
         members.forEach(it -> names.put(it.id(), it.name()));
         Map<String, FailoverDescriptor> failovers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (String service : catalog.services()) {
-            FailoverDescriptor.of(routes.apply(service))
+            FailoverDescriptor.of(selections.apply(service))
                     .ifPresent(it -> failovers.put(service, it));
         }
         return new SitesDescriptor(
                 catalog.home().get(),
                 catalog.weightOf(catalog.home().get()),
                 catalog.sites().stream()
-                        .map(it -> SiteDescriptor.of(it, catalog, names, routes))
+                        .map(it -> SiteDescriptor.of(it, catalog, names, selections))
                         .toList(),
                 failovers);
     }
@@ -86,7 +86,7 @@ public record SitesDescriptor(
                 Site site,
                 Catalog catalog,
                 Map<NodeId, String> names,
-                Function<String, Route> routes) {
+                Function<String, Selection> selections) {
             return new SiteDescriptor(
                     site.name(),
                     site.state(),
@@ -96,7 +96,7 @@ public record SitesDescriptor(
                     site.links().stream().map(it -> LinkDescriptor.of(it, names)).toList(),
                     site.workingLinks(),
                     site.services().stream()
-                            .map(it -> ImportDescriptor.of(it, catalog, routes))
+                            .map(it -> ImportDescriptor.of(it, catalog, selections))
                             .toList(),
                     site.problems());
         }
@@ -134,18 +134,19 @@ public record SitesDescriptor(
             boolean ingress,
             long instances,
             Map<InstanceState, Long> leftOut) {
-        static ImportDescriptor of(String name, Catalog catalog, Function<String, Route> routes) {
+        static ImportDescriptor of(
+                String name, Catalog catalog, Function<String, Selection> selections) {
             List<CatalogEntry> all = catalog.all(name);
             Instance first = all.get(0).instance();
             boolean failsOver = any(all, Instance.Remote::isFailover);
-            Route route = routes.apply(failsOver ? first.service() : name);
+            Selection selection = selections.apply(failsOver ? first.service() : name);
             Map<InstanceState, Long> leftOut = new TreeMap<>();
             Map<CatalogEntry, InstanceState> reasons =
-                    failsOver ? route.remoteLeftOut() : route.leftOut();
+                    failsOver ? selection.remoteLeftOut() : selection.leftOut();
             // Instances that are imported for failover get no calls until the service fails over.
-            // The Route gives no reason for leaving them out, so report them as STANDBY.
+            // The Selection gives no reason for leaving them out, so report them as STANDBY.
             InstanceState otherwise =
-                    failsOver && route.failover().isEmpty() ? InstanceState.STANDBY : null;
+                    failsOver && selection.failover().isEmpty() ? InstanceState.STANDBY : null;
             for (CatalogEntry entry : all) {
                 Optional.ofNullable(reasons.getOrDefault(entry, otherwise))
                         .ifPresent(
@@ -176,17 +177,19 @@ public record SitesDescriptor(
     public record FailoverDescriptor(
             String text, int here, Map<String, Double> shares, boolean lastResort) {
         /**
-         * Describes the failover of a route, or returns empty if all its calls stay in this site.
+         * Describes the failover of a selection, or returns empty if all its calls stay in this
+         * site.
          */
-        public static Optional<FailoverDescriptor> of(Route route) {
-            return route.failover()
+        public static Optional<FailoverDescriptor> of(Selection selection) {
+            return selection
+                    .failover()
                     .map(
                             it ->
                                     new FailoverDescriptor(
                                             it.text(),
                                             it.here(),
                                             it.shares(),
-                                            route.isLastResort()));
+                                            selection.isLastResort()));
         }
     }
 }

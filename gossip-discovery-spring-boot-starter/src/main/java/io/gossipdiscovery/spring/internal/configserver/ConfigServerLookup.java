@@ -6,7 +6,7 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.internal.node.InitialViewWaiter;
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.jspecify.annotations.Nullable;
@@ -56,7 +56,7 @@ public final class ConfigServerLookup
     /**
      * Creates the lookup for one application.
      *
-     * @param settings returns the local settings, without those from the Config Server
+     * @param properties returns the local properties, without those from the Config Server
      * @param otherRegistry looks up a service in another registry, such as Eureka. It is asked
      *     before gossip, so that an application that is migrating from that registry finds its
      *     Config Server as before
@@ -112,7 +112,7 @@ public final class ConfigServerLookup
         }
         try {
             Catalog catalog = catalog(settings.get(), service);
-            return new ServiceInstances().of(service, catalog.route(service));
+            return new ServiceInstances().of(service, catalog.select(service));
         } catch (IOException e) {
             IllegalStateException unknown =
                     new IllegalStateException(

@@ -1,4 +1,4 @@
-/** Finds a Spring Cloud Config Server by gossip, before the application has its settings. */
+/** Finds a Spring Cloud Config Server by gossip, before the application has its properties. */
 @NullMarked
 package io.gossipdiscovery.spring.internal.configserver;
 

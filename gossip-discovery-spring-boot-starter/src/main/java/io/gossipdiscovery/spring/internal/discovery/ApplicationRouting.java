@@ -1,14 +1,14 @@
 package io.gossipdiscovery.spring.internal.discovery;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.catalog.Router;
-import io.gossipdiscovery.internal.report.EndedInstance;
+import io.gossipdiscovery.internal.report.TerminatedInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-import io.gossipdiscovery.spring.internal.settings.FallbackTemplate;
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.LoadBalancer;
+import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.LoadBalancer;
 
 import java.util.Map;
 import java.util.Optional;
@@ -72,8 +72,8 @@ public final class ApplicationRouting {
 
     private static Optional<Instance> lastEnded(NodeLifecycle node, String service) {
         return node.runningNode().stream()
-                .flatMap(it -> it.diagnostics().endedInstances().stream())
-                .map(EndedInstance::instance)
+                .flatMap(it -> it.diagnostics().terminatedInstances().stream())
+                .map(TerminatedInstance::instance)
                 .filter(it -> it.qualifiedService().equalsIgnoreCase(service))
                 .reduce((earlier, later) -> later);
     }
@@ -89,9 +89,9 @@ public final class ApplicationRouting {
     /**
      * Returns which instances of a service get this application's calls, and why the others do not.
      */
-    public Route route(Catalog catalog, String service, long nowNanos) {
+    public Selection select(Catalog catalog, String service, long nowNanos) {
         return balancer(service)
-                .map(it -> it.route(catalog, nowNanos))
-                .orElseGet(() -> router().route(catalog, service));
+                .map(it -> it.select(catalog, nowNanos))
+                .orElseGet(() -> router().select(catalog, service));
     }
 }

@@ -150,7 +150,7 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
             List<ServiceInstance> before = services.getOrDefault(name, List.of());
             List<ServiceInstance> after =
                     listed.contains(name)
-                            ? instances.of(name, router.route(catalog, name))
+                            ? instances.of(name, router.select(catalog, name))
                             : List.of();
             services.compute(name, (key, old) -> after.isEmpty() ? null : after);
             if (!before.equals(after)) {

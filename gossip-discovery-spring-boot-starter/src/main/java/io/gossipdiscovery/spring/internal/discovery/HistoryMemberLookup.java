@@ -27,11 +27,11 @@ public final class HistoryMemberLookup {
 
     /**
      * Returns the member to name in a history entry about an instance. If a node such as a bridge
-     * only announces the instance for another process, the result is a placeholder member with just
+     * only registers the instance for another process, the result is a placeholder member with just
      * that instance. The entry then does not read as a failure of the bridge.
      */
     public static Optional<Member> of(GossipDiscovery node, CatalogEntry entry) {
-        if (entry.isHeld()) {
+        if (entry.isExternal()) {
             NodeMetadata only = new NodeMetadata(1, new TreeMap<>(), List.of(entry.instance()));
             MemberStatus status =
                     entry.state().mayHaveStopped() ? MemberStatus.SUSPECT : MemberStatus.ALIVE;

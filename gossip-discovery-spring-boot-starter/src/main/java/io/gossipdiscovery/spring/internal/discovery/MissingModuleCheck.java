@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.internal.discovery;
 
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
-import io.gossipdiscovery.spring.internal.settings.MissingModuleException;
+import io.gossipdiscovery.spring.internal.properties.MissingModuleException;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
 
 import org.slf4j.Logger;

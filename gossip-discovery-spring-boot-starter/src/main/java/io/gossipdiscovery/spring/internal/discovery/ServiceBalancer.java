@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.discovery;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.Router;
@@ -10,8 +10,8 @@ import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Failover;
 import io.gossipdiscovery.routing.Priority;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.Choice;
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.LoadBalancer;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.Choice;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.LoadBalancer;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,7 +43,7 @@ public final class ServiceBalancer {
     private volatile boolean usesFallback;
 
     /**
-     * The object from which the load balancer's instances were last built: a {@link Route}, an
+     * The object from which the load balancer's instances were last built: a {@link Selection}, an
      * {@link OtherList} or a merged list. Rebuilding is skipped while this input stays the same.
      */
     private volatile @Nullable Object source;
@@ -55,11 +55,11 @@ public final class ServiceBalancer {
     private boolean mayFallBack;
 
     /**
-     * The instances that another discovery client has returned for the service. The {@code route}
-     * comes from the gossip catalog, and supplies the instances in other sites to which calls can
-     * fail over.
+     * The instances that another discovery client has returned for the service. The {@code
+     * selection} comes from the gossip catalog, and supplies the instances in other sites to which
+     * calls can fail over.
      */
-    private record OtherList(List<ServiceInstance> instances, Route route) {}
+    private record OtherList(List<ServiceInstance> instances, Selection selection) {}
 
     /**
      * Creates the load balancing state for a service, initially without instances.
@@ -114,40 +114,43 @@ public final class ServiceBalancer {
      * them can be called.
      */
     public boolean useGossip(Catalog catalog) {
-        Route route = router.route(catalog, service);
-        if (source != route) {
+        Selection selection = router.select(catalog, service);
+        if (source != selection) {
             synchronized (this) {
-                if (source != route) {
+                if (source != selection) {
                     showToFallback(catalog);
-                    update(candidatesOf(route), true);
-                    source = route;
+                    update(candidatesOf(selection), true);
+                    source = selection;
                 }
             }
         }
-        return !route.candidates().isEmpty();
+        return !selection.candidates().isEmpty();
     }
 
     /**
      * Updates the {@link Balancer} with the instances of another discovery client, such as fixed
-     * addresses from the settings. Failover to other sites still applies.
+     * addresses from the properties. Failover to other sites still applies.
      */
     public synchronized void useOther(List<ServiceInstance> listed, Catalog catalog) {
-        OtherList latest = new OtherList(listed, router.route(catalog, service));
+        OtherList latest = new OtherList(listed, router.select(catalog, service));
         if (latest.equals(source)) {
             return;
         }
         List<Candidate<ServiceInstance>> all = new ArrayList<>();
         listed.stream()
-                .filter(it -> !ServiceInstances.isRemote(it) || latest.route.candidates().isEmpty())
+                .filter(
+                        it ->
+                                !ServiceInstances.isRemote(it)
+                                        || latest.selection.candidates().isEmpty())
                 .forEach(it -> all.add(Candidate.of(it, Priority.HEALTHY)));
         if (!listed.isEmpty()) {
-            candidatesOf(latest.route).stream()
+            candidatesOf(latest.selection).stream()
                     .filter(it -> !it.site().isEmpty() || isListedImport(it.instance(), listed))
                     .forEach(all::add);
         }
         showToFallback(catalog);
         update(all, listed.isEmpty());
-        source = new OtherList(List.copyOf(listed), latest.route);
+        source = new OtherList(List.copyOf(listed), latest.selection);
     }
 
     private static boolean isListedImport(ServiceInstance instance, List<ServiceInstance> listed) {
@@ -164,8 +167,8 @@ public final class ServiceBalancer {
         }
     }
 
-    private List<Candidate<ServiceInstance>> candidatesOf(Route route) {
-        return route.candidates(it -> GossipServiceInstance.of(service, it));
+    private List<Candidate<ServiceInstance>> candidatesOf(Selection selection) {
+        return selection.candidates(it -> GossipServiceInstance.of(service, it));
     }
 
     private void showToFallback(Catalog catalog) {
@@ -250,16 +253,16 @@ public final class ServiceBalancer {
     }
 
     /**
-     * Returns the route for this service, which says which instances in the catalog get calls, and
-     * why the others do not. Instances from other registries are not included.
+     * Returns the selection for this service, which says which instances in the catalog get calls,
+     * and why the others do not. Instances from other registries are not included.
      */
-    public Route route(Catalog catalog, long nowNanos) {
-        Route route = router.route(catalog, service);
-        if (!(source instanceof Route)) {
-            return route; // The load balancer's instances did not come from this route.
+    public Selection select(Catalog catalog, long nowNanos) {
+        Selection selection = router.select(catalog, service);
+        if (!(source instanceof Selection)) {
+            return selection; // The load balancer's instances did not come from this selection.
         }
         useGossip(catalog);
-        return Router.explain(route, balancer.snapshot(nowNanos));
+        return Router.explain(selection, balancer.snapshot(nowNanos));
     }
 
     /**
@@ -267,7 +270,7 @@ public final class ServiceBalancer {
      * the local instances come from another registry.
      */
     public Optional<Failover> failover(Catalog catalog, long nowNanos) {
-        if (source instanceof Route) {
+        if (source instanceof Selection) {
             useGossip(catalog);
         }
         return balancer.snapshot(nowNanos).failover();

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.discovery;
 
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Converts a {@link Route} to a list of {@link ServiceInstance} objects, and caches the list until
- * the route changes. Thread-safe.
+ * Converts a {@link Selection} to a list of {@link ServiceInstance} objects, and caches the list
+ * until the selection changes. Thread-safe.
  */
 public final class ServiceInstances {
     /** Maximum number of cached services. At the limit, the cache is cleared. */
@@ -53,34 +53,34 @@ public final class ServiceInstances {
     }
 
     /**
-     * Converts the instances of a route to Spring Cloud's {@link ServiceInstance} type. The result
-     * is cached, so repeated calls with the same route return the same list object.
+     * Converts the instances of a selection to Spring Cloud's {@link ServiceInstance} type. The
+     * result is cached, so repeated calls with the same selection return the same list object.
      *
      * @param name the name that was looked up, such as {@code orders--east}, which may differ from
      *     the service name of the instances
      */
-    public List<ServiceInstance> of(String name, Route route) {
-        List<Instance> instances = route.instances();
+    public List<ServiceInstance> of(String name, Selection selection) {
+        List<Instance> instances = selection.instances();
         if (instances.isEmpty()) {
             return List.of();
         }
         String service = name.toLowerCase(Locale.ROOT);
         Converted last = cache.get(service);
-        if (last != null && last.route == route) {
+        if (last != null && last.selection == selection) {
             return last.instances;
         }
         if (cache.size() >= MAX_SERVICES) {
             cache.clear();
         }
         List<ServiceInstance> converted =
-                last != null && last.route.instances().equals(instances)
+                last != null && last.selection.instances().equals(instances)
                         ? last.instances
                         : instances.stream()
                                 .<ServiceInstance>map(it -> GossipServiceInstance.of(name, it))
                                 .toList();
-        cache.put(service, new Converted(route, converted));
+        cache.put(service, new Converted(selection, converted));
         return converted;
     }
 
-    private record Converted(Route route, List<ServiceInstance> instances) {}
+    private record Converted(Selection selection, List<ServiceInstance> instances) {}
 }

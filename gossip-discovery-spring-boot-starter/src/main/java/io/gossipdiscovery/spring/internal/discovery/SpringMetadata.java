@@ -6,7 +6,7 @@ import java.util.TreeMap;
 
 /**
  * Guards against instance metadata that would break Spring Cloud in the calling application.
- * Registering such metadata is refused. If another member announces it, the value is removed or
+ * Registering such metadata is refused. If another member registers it, the value is removed or
  * capped, and the instance still gets calls.
  */
 public final class SpringMetadata {

@@ -6,7 +6,7 @@ import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The JSON format of events, questions and answers. It depends on no setting of the application,
+ * The JSON format of events, queries and responses. It depends on no setting of the application,
  * because sender and receiver must agree. Annotations on the types do apply.
  *
  * <p>The starter for Spring Boot 3 has its own version of this class for Jackson 2.

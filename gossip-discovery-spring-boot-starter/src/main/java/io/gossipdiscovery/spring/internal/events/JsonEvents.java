@@ -1,15 +1,15 @@
 package io.gossipdiscovery.spring.internal.events;
 
 import io.gossipdiscovery.internal.common.TextSanitizer;
-import io.gossipdiscovery.messaging.Answers;
 import io.gossipdiscovery.messaging.EventQueue;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.messaging.Messaging;
+import io.gossipdiscovery.messaging.QueryResponses;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.spring.events.GossipEvents;
-import io.gossipdiscovery.spring.events.QuestionHandler;
+import io.gossipdiscovery.spring.events.QueryHandler;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.jspecify.annotations.Nullable;
@@ -29,14 +29,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Writes events and questions as JSON, and passes received ones to listeners and handlers. */
+/** Writes events and queries as JSON, and passes received ones to listeners and handlers. */
 public final class JsonEvents implements GossipEvents {
     private final GossipNode node;
     private final Supplier<JsonMapper> json =
             SingletonSupplier.of(() -> EventJson.builder().build());
     private final ApplicationEventPublisher listeners;
     private final Set<Class<?>> types;
-    private final Iterable<QuestionHandler<?>> handlers;
+    private final Iterable<QueryHandler<?>> handlers;
     private final Set<Class<?>> readableTypes = ConcurrentHashMap.newKeySet();
 
     /**
@@ -45,14 +45,14 @@ public final class JsonEvents implements GossipEvents {
      *
      * @param listeners Spring's publisher, which is given each received event
      * @param types the types of events that this application publishes and receives
-     * @param handlers the beans that answer requests from other applications. They are not accessed
-     *     until {@link #subscribe} is called, because they may depend on this object
+     * @param handlers the beans that respond to requests from other applications. They are not
+     *     accessed until {@link #subscribe} is called, because they may depend on this object
      */
     public JsonEvents(
             GossipNode node,
             ApplicationEventPublisher listeners,
             Collection<Class<?>> types,
-            Iterable<QuestionHandler<?>> handlers) {
+            Iterable<QueryHandler<?>> handlers) {
         this.node = node;
 
         this.listeners = listeners;
@@ -79,16 +79,14 @@ public final class JsonEvents implements GossipEvents {
     }
 
     @Override
-    public <T> CompletableFuture<Replies<T>> ask(
-            Object question, Class<T> answer, Duration timeout) {
+    public <T> CompletableFuture<Responses<T>> query(
+            Object query, Class<T> response, Duration timeout) {
         return messaging()
-                .ask(question.getClass().getName(), write(question), timeout)
-                .thenApply(answers -> read(answers, answer));
+                .query(query.getClass().getName(), write(query), timeout)
+                .thenApply(responses -> read(responses, response));
     }
 
-    /**
-     * Starts passing events to Spring's listeners, and requests to {@link QuestionHandler} beans.
-     */
+    /** Starts passing events to Spring's listeners, and requests to {@link QueryHandler} beans. */
     public List<Subscription> subscribe(Messaging messaging) {
         EventQueue queue = messaging.newEventQueue("application-events");
         for (Class<?> type : types) {
@@ -96,7 +94,7 @@ public final class JsonEvents implements GossipEvents {
         }
         queue.onEventsLost(listeners::publishEvent);
         List<Subscription> subscriptions = new ArrayList<>(List.of(queue));
-        handlers.forEach(handler -> subscriptions.add(answer(messaging, handler)));
+        handlers.forEach(handler -> subscriptions.add(respond(messaging, handler)));
         return subscriptions;
     }
 
@@ -112,28 +110,29 @@ public final class JsonEvents implements GossipEvents {
         listeners.publishEvent(event);
     }
 
-    private <Q> Subscription answer(Messaging messaging, QuestionHandler<Q> handler) {
-        return messaging.answer(
+    private <Q> Subscription respond(Messaging messaging, QueryHandler<Q> handler) {
+        return messaging.respond(
                 handler.type().getName(),
-                question -> {
-                    Q asked = read(question, handler.type());
-                    return write(handler.answer().apply(asked));
+                query -> {
+                    Q asked = read(query, handler.type());
+                    return write(handler.responder().apply(asked));
                 });
     }
 
-    private <T> Replies<T> read(Answers answers, Class<T> type) {
+    private <T> Responses<T> read(QueryResponses responses, Class<T> type) {
         Map<NodeId, T> values = new LinkedHashMap<>();
-        List<NodeId> missing = new ArrayList<>(answers.missing());
-        answers.answers()
+        List<NodeId> missing = new ArrayList<>(responses.missing());
+        responses
+                .responses()
                 .forEach(
-                        (member, answer) -> {
+                        (member, response) -> {
                             try {
-                                values.put(member, read(answer, type));
+                                values.put(member, read(response, type));
                             } catch (IllegalArgumentException e) {
                                 missing.add(member);
                             }
                         });
-        return new Replies<>(values, missing);
+        return new Responses<>(values, missing);
     }
 
     private <T> T read(byte[] payload, Class<T> type) {

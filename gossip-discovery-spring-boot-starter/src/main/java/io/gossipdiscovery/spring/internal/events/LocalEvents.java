@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.internal.events;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.spring.events.GossipEvents;
-import io.gossipdiscovery.spring.events.QuestionHandler;
+import io.gossipdiscovery.spring.events.QueryHandler;
 
 import org.springframework.context.ApplicationEventPublisher;
 
@@ -21,15 +21,15 @@ import java.util.concurrent.CompletableFuture;
 public final class LocalEvents implements GossipEvents {
 
     /**
-     * The node id that {@link #ask} reports as the sender of a local handler's reply. It is a
+     * The node id that {@link #query} reports as the sender of a local handler's reply. It is a
      * placeholder, because no real node is running.
      */
     private static final NodeId SELF = NodeId.of(Address.of("127.0.0.1", 7946), Instant.EPOCH, 1);
 
     private final ApplicationEventPublisher listeners;
-    private final Iterable<QuestionHandler<?>> handlers;
+    private final Iterable<QueryHandler<?>> handlers;
 
-    public LocalEvents(ApplicationEventPublisher listeners, Iterable<QuestionHandler<?>> handlers) {
+    public LocalEvents(ApplicationEventPublisher listeners, Iterable<QueryHandler<?>> handlers) {
         this.listeners = listeners;
         this.handlers = handlers;
     }
@@ -40,23 +40,23 @@ public final class LocalEvents implements GossipEvents {
     }
 
     @Override
-    public <T> CompletableFuture<Replies<T>> ask(
-            Object question, Class<T> answer, Duration timeout) {
-        for (QuestionHandler<?> handler : handlers) {
-            if (handler.type() == question.getClass()) {
-                return CompletableFuture.completedFuture(ask(handler, question, answer));
+    public <T> CompletableFuture<Responses<T>> query(
+            Object query, Class<T> response, Duration timeout) {
+        for (QueryHandler<?> handler : handlers) {
+            if (handler.type() == query.getClass()) {
+                return CompletableFuture.completedFuture(query(handler, query, response));
             }
         }
-        return CompletableFuture.completedFuture(new Replies<>(Map.of(), List.of()));
+        return CompletableFuture.completedFuture(new Responses<>(Map.of(), List.of()));
     }
 
-    private static <Q, T> Replies<T> ask(
-            QuestionHandler<Q> handler, Object question, Class<T> answer) {
+    private static <Q, T> Responses<T> query(
+            QueryHandler<Q> handler, Object query, Class<T> response) {
         try {
-            T value = answer.cast(handler.answer().apply(handler.type().cast(question)));
-            return new Replies<>(Map.of(SELF, value), List.of());
+            T value = response.cast(handler.responder().apply(handler.type().cast(query)));
+            return new Responses<>(Map.of(SELF, value), List.of());
         } catch (RuntimeException e) {
-            return new Replies<>(Map.of(), List.of(SELF));
+            return new Responses<>(Map.of(), List.of(SELF));
         }
     }
 }

@@ -37,7 +37,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
 
     private final ServiceBalancer service;
     private final Balancer<ServiceInstance> balancer;
-    private final CallLog log;
+    private final BalancerNodeAdapter log;
     private final @Nullable ConnectRetry connectRetry;
     private final LoadBalancerClientFactory loadBalancers;
     private final RunningCalls running = new RunningCalls();
@@ -49,7 +49,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
      */
     public CallReporter(
             ServiceBalancer service,
-            CallLog log,
+            BalancerNodeAdapter log,
             @Nullable ConnectRetry connectRetry,
             LoadBalancerClientFactory loadBalancers) {
         this.service = service;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
@@ -20,7 +20,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Adds default values for settings of Spring Cloud LoadBalancer.
+ * Adds default values for properties of Spring Cloud LoadBalancer.
  *
  * <ul>
  *   <li>Its cache is off, because it would return stopped instances for up to 35 seconds.

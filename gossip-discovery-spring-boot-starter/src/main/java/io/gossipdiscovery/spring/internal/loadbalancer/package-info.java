@@ -7,7 +7,7 @@
  *       GossipLoadBalancer} runs that chain, and lets the {@code Balancer} choose among the
  *       results.
  *   <li>{@code CallReporter} records the start and the outcome of each call. It confirms connection
- *       failures with {@code ConnectionCheck}, and logs events through {@code CallLog}.
+ *       failures with {@code ConnectionCheck}, and logs events through {@code BalancerNodeAdapter}.
  *   <li>The {@code Retrying} classes retry safe requests that could not connect, using {@code
  *       ConnectRetry} for HTTP clients and {@code GatewayAttempts} for gateways.
  *   <li>{@code FailoverHeader} prevents calls from looping between sites.

@@ -10,7 +10,7 @@ import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.springframework.cloud.commons.util.InetUtils;
@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Determines where this node listens and which address other nodes use, from the settings {@code
+ * Determines where this node listens and which address other nodes use, from the properties {@code
  * bind} and {@code advertise}.
  */
 public final class BindMapping {
@@ -41,7 +41,7 @@ public final class BindMapping {
     /**
      * Returns the IP address set in {@code bind.address}. The port of the result has no meaning.
      *
-     * @throws InvalidGossipPropertyException if the setting does not resolve to an IP address
+     * @throws InvalidGossipPropertyException if the property does not resolve to an IP address
      */
     public static Address bound(GossipDiscoveryProperties properties) {
         return resolve(BIND_ADDRESS, properties.bind().address());

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.network;
 
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -8,7 +8,7 @@ import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.core.env.Environment;
 
 /**
- * Warns if this application runs on Kubernetes with the default settings. With these, the node
+ * Warns if this application runs on Kubernetes with the default properties. With these, the node
  * listens on loopback, which other pods cannot reach.
  */
 public final class LoopbackWarning {

@@ -13,7 +13,7 @@ import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import static io.gossipdiscovery.internal.config.Setting.SUSPICION_CONFIRMATIONS;
 import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
 import static io.gossipdiscovery.internal.config.Setting.SYNC_INTERVAL;
-import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
+import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
 import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
 
 import io.gossipdiscovery.internal.config.InvalidSettingException;
@@ -23,10 +23,10 @@ import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
-import io.gossipdiscovery.spring.internal.settings.FallbackTemplate;
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.Preset;
-import io.gossipdiscovery.spring.internal.settings.RegistrationProperties;
+import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.Preset;
+import io.gossipdiscovery.spring.internal.properties.RegistrationProperties;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Builds the configuration of the node from the application's settings, and checks them. */
+/** Builds the configuration of the node from the application's properties, and checks them. */
 public final class ConfigMapping {
     /**
      * The prefix of a seed of the form {@code dns:name}. Such a seed is contacted on this node's
@@ -51,7 +51,7 @@ public final class ConfigMapping {
 
     /**
      * Converts the Spring properties to the configuration of a node. Uses the defaults of {@code
-     * spring.cloud.inetutils}, the settings for choosing a network interface.
+     * spring.cloud.inetutils}, the properties for choosing a network interface.
      */
     public static NodeConfig toConfig(GossipDiscoveryProperties properties) {
         return toConfig(properties, new InetUtilsProperties());
@@ -60,7 +60,7 @@ public final class ConfigMapping {
     /**
      * Validates the Spring properties and converts them to the configuration of a node.
      *
-     * @throws InvalidGossipPropertyException if a setting is invalid
+     * @throws InvalidGossipPropertyException if a property is invalid
      */
     public static NodeConfig toConfig(
             GossipDiscoveryProperties properties, InetUtilsProperties inetUtils) {
@@ -85,7 +85,7 @@ public final class ConfigMapping {
         return config;
     }
 
-    /** Converts only the settings that a {@code NodeClient} needs: cluster, seeds and keys. */
+    /** Converts only the properties that a {@code NodeClient} needs: cluster, seeds and keys. */
     public static NodeConfig toReaderConfig(GossipDiscoveryProperties properties) {
         NodeConfig config =
                 checked(PREFIX + ".cluster", () -> NodeConfig.local().cluster(properties.cluster()))
@@ -205,7 +205,7 @@ public final class ConfigMapping {
         return labels;
     }
 
-    /** Validates the region or zone setting and adds it to the node's labels, unless blank. */
+    /** Validates the region or zone property and adds it to the node's labels, unless blank. */
     private static void label(Map<String, String> labels, String name, @Nullable String value) {
         if (StringUtils.hasText(value)) {
             Map<String, String> label = Map.of(name, value);

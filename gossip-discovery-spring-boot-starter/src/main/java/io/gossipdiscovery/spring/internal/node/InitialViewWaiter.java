@@ -104,7 +104,8 @@ public final class InitialViewWaiter {
         if (!isOver && !isExpected()) {
             isOver = true;
         }
-        return isOver && (elapsed().compareTo(limit(joinTimeout)) >= 0 || !isInDoubt(service));
+        return isOver
+                && (elapsed().compareTo(limit(joinTimeout)) >= 0 || !isViewIncomplete(service));
     }
 
     /**
@@ -121,9 +122,9 @@ public final class InitialViewWaiter {
         if (needsNoWarning) {
             return;
         }
-        if (!node.diagnostics().joinStatus().hasView() || isInDoubt(service)) {
+        if (!node.diagnostics().joinStatus().hasView() || isViewIncomplete(service)) {
             warn(service);
-        } else if (elapsed().compareTo(limit(joinTimeout)) >= 0 && !isInDoubt(null)) {
+        } else if (elapsed().compareTo(limit(joinTimeout)) >= 0 && !isViewIncomplete(null)) {
             needsNoWarning = true;
         }
     }
@@ -132,7 +133,7 @@ public final class InitialViewWaiter {
      * Returns whether the service may seem to have no instances only because this node has not
      * reached all seeds yet.
      */
-    private boolean isInDoubt(@Nullable String service) {
+    private boolean isViewIncomplete(@Nullable String service) {
         return node.isRunning()
                 && node.diagnostics().joinStatus().lacksSeed()
                 && !knowsOtherInstance(service);
@@ -154,8 +155,9 @@ public final class InitialViewWaiter {
                         .anyMatch(
                                 it ->
                                         it.isUp()
-                                                && it.isAnnounced()
-                                                && (it.isHeld() || !it.node().equals(node.self())));
+                                                && it.isRegistered()
+                                                && (it.isExternal()
+                                                        || !it.node().equals(node.self())));
     }
 
     private static boolean canBlock() {
@@ -179,7 +181,8 @@ public final class InitialViewWaiter {
         if (node.isRunning() && warned.size() < MAX_WARNINGS && warned.add(what)) {
             // The first node is alone, or is just meeting the second one. If it is alone because
             // its seeds fail, the core warns of that.
-            boolean mayBeFirst = isOver && (node.members().size() == 1 || !isInDoubt(service));
+            boolean mayBeFirst =
+                    isOver && (node.members().size() == 1 || !isViewIncomplete(service));
             log.atLevel(mayBeFirst ? Level.INFO : Level.WARN)
                     .log(
                             "A lookup of {} was answered before this node had learned the cluster from another node, so instances may be missing. {}",

@@ -89,7 +89,7 @@ final class JoinGate {
      * new gate.
      *
      * @param isAutomatic whether to delay readiness while the seeds do not reply, or while no peer
-     *     can reach this node. The setting {@code join.ready-seeds} applies in either case
+     *     can reach this node. The property {@code join.ready-seeds} applies in either case
      * @param now the time since the start of the node
      */
     JoinGate(boolean isAutomatic, Duration now) {

@@ -99,7 +99,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
         return config.cluster();
     }
 
-    /** Returns the settings of the node. */
+    /** Returns the properties of the node. */
     public NodeConfig config() {
         return config;
     }

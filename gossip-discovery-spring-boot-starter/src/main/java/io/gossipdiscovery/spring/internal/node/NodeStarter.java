@@ -20,7 +20,7 @@ public interface NodeStarter {
     /**
      * Starts a node and returns when its port is open.
      *
-     * @param moreSeeds the seeds to use in addition to those in the settings
+     * @param moreSeeds the seeds to use in addition to those in the properties
      */
     RunningNode start(NodeConfig config, SeedSource... moreSeeds);
 }

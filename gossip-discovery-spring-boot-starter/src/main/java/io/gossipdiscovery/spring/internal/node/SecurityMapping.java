@@ -1,19 +1,19 @@
 package io.gossipdiscovery.spring.internal.node;
 
-import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
+import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityConfig;
 import io.gossipdiscovery.internal.transport.encryption.KeySource;
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
-import io.gossipdiscovery.spring.spi.FileSetting;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.spi.FileProperty;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Maps and validates the encryption settings. Error messages never contain a configured key. */
+/** Maps and validates the encryption properties. Error messages never contain a configured key. */
 final class SecurityMapping {
     /** A placeholder that Spring has left in a value, because it found no such property. */
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([\\w.-]+)}");
@@ -24,7 +24,7 @@ final class SecurityMapping {
         String keyFile = set.keyFile() == null ? "" : set.keyFile();
         set.key().forEach(key -> requireResolved("security.key", key));
         requireResolved("security.key-file", keyFile);
-        String path = FileSetting.toPath(PREFIX + ".security.key-file", keyFile);
+        String path = FileProperty.toPath(PREFIX + ".security.key-file", keyFile);
         return explained(
                 "security",
                 () ->

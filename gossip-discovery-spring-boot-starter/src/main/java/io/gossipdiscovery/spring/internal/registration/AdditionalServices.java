@@ -1,12 +1,12 @@
 package io.gossipdiscovery.spring.internal.registration;
 
-import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
+import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
 import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
-import io.gossipdiscovery.spring.internal.settings.ServiceProperties;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.ServiceProperties;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
@@ -70,7 +70,7 @@ final class AdditionalServices {
         return registrations;
     }
 
-    /** Applies the metadata in changed settings to those services that are already registered. */
+    /** Applies the metadata in changed properties to those services that are already registered. */
     static void refreshMetadata(
             GossipDiscoveryProperties properties,
             Instance main,

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.registration;
 
-import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
+import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
 import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
 
 import io.gossipdiscovery.internal.common.UrlParts;
@@ -9,8 +9,8 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.internal.discovery.SpringMetadata;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
-import io.gossipdiscovery.spring.internal.settings.RegistrationProperties.Scheme;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.RegistrationProperties.Scheme;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.jspecify.annotations.Nullable;
@@ -94,7 +94,7 @@ final class ApplicationInstance {
     /**
      * Checks that callers can use the name as the host of a URI, and returns it.
      *
-     * @param property the setting that supplied the name, for the error message
+     * @param property the property that supplied the name, for the error message
      * @throws InvalidGossipPropertyException if the name is missing or is not a valid host
      */
     static String requireHost(String property, @Nullable String name) {

@@ -1,14 +1,14 @@
 package io.gossipdiscovery.spring.internal.registration;
 
-import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
+import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.internal.node.DaemonThreads;
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
-import io.gossipdiscovery.spring.internal.settings.OldRegistryOptOutCheck;
-import io.gossipdiscovery.spring.internal.settings.RegistrationProperties.InitialStatus;
-import io.gossipdiscovery.spring.internal.settings.SettingsCheck;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.OldRegistryOptOutCheck;
+import io.gossipdiscovery.spring.internal.properties.RegistrationProperties.InitialStatus;
+import io.gossipdiscovery.spring.internal.properties.UnknownPropertiesCheck;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.spi.StatusOverride;
@@ -93,16 +93,16 @@ public final class GossipAutoServiceRegistration
             context.publishEvent(new InstancePreRegisteredEvent(this, registration));
         }
         register(created);
-        if (isFirstStart && startsOnHold()) {
-            created.forEach(registry::hold);
+        if (isFirstStart && startsOutOfService()) {
+            created.forEach(registry::takeOutOfService);
             log.info(
-                    "This instance starts on hold ({}.registration.initial-status). It gets calls when an operator sets its status to UP, for example at the endpoint serviceregistry.",
+                    "This instance starts out of service ({}.registration.initial-status). It gets calls when an operator sets its status to UP, for example at the endpoint serviceregistry.",
                     PREFIX);
         }
         context.publishEvent(new InstanceRegisteredEvent<>(this, properties));
     }
 
-    private boolean startsOnHold() {
+    private boolean startsOutOfService() {
         InitialStatus given = properties.registration().initialStatus();
         return given == null
                 ? OldRegistryOptOutCheck.isOutOfService(context.getEnvironment())
@@ -239,22 +239,23 @@ public final class GossipAutoServiceRegistration
     }
 
     /**
-     * Applies the metadata in the current settings to the existing registrations. If the settings
-     * are invalid, it logs a warning. An instance that has been deregistered stays deregistered.
+     * Applies the metadata in the current properties to the existing registrations. If the
+     * properties are invalid, it logs a warning. An instance that has been deregistered stays
+     * deregistered.
      */
     synchronized void refresh() {
         if (!running) {
             return;
         }
         try {
-            SettingsCheck.requireNoKeyInMetadata(context.getEnvironment());
+            UnknownPropertiesCheck.requireNoKeyInMetadata(context.getEnvironment());
             GossipDiscoveryProperties now =
                     GossipDiscoveryProperties.current(context.getEnvironment());
             RegistrationState.of(main).refreshMetadata(own.metadata(now));
             AdditionalServices.refreshMetadata(now, main.instance(), registrations);
         } catch (RuntimeException e) {
             log.warn(
-                    "Some metadata keeps its previous value, because the changed settings cannot be used: {}",
+                    "Some metadata keeps its previous value, because the changed properties cannot be used: {}",
                     e.getMessage());
         }
     }
@@ -335,7 +336,7 @@ public final class GossipAutoServiceRegistration
                 "would be ignored by all other nodes: " + reason,
                 "Set "
                         + PREFIX
-                        + ".registration.host, or that metadata, to an address that other machines can reach. Or remove the setting.");
+                        + ".registration.host, or that metadata, to an address that other machines can reach. Or remove the property.");
     }
 
     private void statusChanged() {
@@ -353,7 +354,8 @@ public final class GossipAutoServiceRegistration
 
     /**
      * Combines the readiness with the results of the checks. Once the application has started, a
-     * hold takes precedence, because callers use the fallback for an instance that is merely DOWN.
+     * deliberate exclusion takes precedence, because callers use the fallback for an instance that
+     * is merely DOWN.
      */
     private InstanceStatus status() {
         if (readiness != InstanceStatus.STARTING

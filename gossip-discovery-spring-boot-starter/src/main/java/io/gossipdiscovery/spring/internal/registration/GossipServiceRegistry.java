@@ -121,7 +121,7 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
     }
 
     /** Takes a registration out of service until an operator changes its status. */
-    synchronized void hold(GossipRegistration registration) {
+    synchronized void takeOutOfService(GossipRegistration registration) {
         overrides.put(registration.instance().key(), InstanceStatus.OUT_OF_SERVICE);
         update(registration);
     }
@@ -236,7 +236,7 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
     }
 
     /**
-     * Announces the instances that were registered before the node started. If the application
+     * Publishes the instances that were registered before the node started. If the application
      * context is restarting, first drops the instances that its shutdown had marked as draining.
      */
     @Override

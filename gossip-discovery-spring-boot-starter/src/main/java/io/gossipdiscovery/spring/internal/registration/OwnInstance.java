@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.registration;
 
-import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
+import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
 
 import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
@@ -8,7 +8,7 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.gossipdiscovery.spring.registration.RegistrationCustomizer;
 
@@ -26,7 +26,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * Builds the {@link Instance} that this application registers, from its settings and its running
+ * Builds the {@link Instance} that this application registers, from its properties and its running
  * web servers. Thread-safe.
  */
 public final class OwnInstance implements ApplicationListener<ContextRefreshedEvent> {
@@ -41,8 +41,8 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     private String suffix = randomSuffix();
     private @Nullable String lastHost;
 
-    /** Whether the registration comes from the settings, not from a bean of the application. */
-    private boolean isFromSettings;
+    /** Whether the registration comes from the properties, not from a bean of the application. */
+    private boolean isFromProperties;
 
     /**
      * The original instance from the application's own registration bean, if it defines one. The
@@ -63,11 +63,11 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
         this.customizers = customizers;
     }
 
-    /** Creates the registration from the settings, before the web server has started. */
+    /** Creates the registration from the properties, before the web server has started. */
     public GossipRegistration createRegistration(GossipDiscoveryProperties properties) {
-        Instance instance = fromSettings(properties, WebServer.expected(context));
+        Instance instance = fromProperties(properties, WebServer.expected(context));
         synchronized (this) {
-            isFromSettings = true;
+            isFromProperties = true;
         }
         return new GossipRegistration(instance);
     }
@@ -79,7 +79,7 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     public GossipRegistration createUnregistered(GossipDiscoveryProperties properties) {
         String service =
                 ApplicationInstance.serviceNameOrDefault(properties, context.getEnvironment());
-        Instance instance = fromSettings(service, properties, WebServer.expected(context));
+        Instance instance = fromProperties(service, properties, WebServer.expected(context));
         return new GossipRegistration(instance.withStatus(InstanceStatus.UP));
     }
 
@@ -108,13 +108,13 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     }
 
     /**
-     * Builds the application's instance from the settings, the web servers and the customizers. Its
-     * port is 0 if none is known.
+     * Builds the application's instance from the properties, the web servers and the customizers.
+     * Its port is 0 if none is known.
      */
     synchronized Instance describe(GossipRegistration main, GossipDiscoveryProperties properties) {
         Instance instance;
-        if (isFromSettings) {
-            instance = fromSettings(properties, server);
+        if (isFromProperties) {
+            instance = fromProperties(properties, server);
         } else {
             if (given == null) {
                 given = main.instance();
@@ -127,10 +127,10 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
         return instance;
     }
 
-    /** Builds the metadata of the running instance again, from changed settings. */
+    /** Builds the metadata of the running instance again, from changed properties. */
     synchronized Map<String, String> metadata(GossipDiscoveryProperties properties) {
         Instance instance = Objects.requireNonNull(started);
-        if (isFromSettings) {
+        if (isFromProperties) {
             instance =
                     instance.withMetadata(
                             ApplicationInstance.metadata(properties, properties.metadata()));
@@ -148,12 +148,12 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
         return instance;
     }
 
-    private Instance fromSettings(GossipDiscoveryProperties properties, WebServer server) {
+    private Instance fromProperties(GossipDiscoveryProperties properties, WebServer server) {
         String service = ApplicationInstance.serviceName(properties, context.getEnvironment());
-        return fromSettings(service, properties, server);
+        return fromProperties(service, properties, server);
     }
 
-    private Instance fromSettings(
+    private Instance fromProperties(
             String service, GossipDiscoveryProperties properties, WebServer server) {
         return ApplicationInstance.create(
                 service, properties, context.getEnvironment(), nodeAddress(), server, suffix);

@@ -79,7 +79,7 @@ public final class RegistrationState {
         described = description.metadata();
     }
 
-    /** Publishes the metadata from changed settings, and keeps the application's own changes. */
+    /** Publishes the metadata from changed properties, and keeps the application's own changes. */
     void refreshMetadata(Map<String, String> metadata) {
         Map<String, String> before = described;
         describe(current.instance().withMetadata(metadata));

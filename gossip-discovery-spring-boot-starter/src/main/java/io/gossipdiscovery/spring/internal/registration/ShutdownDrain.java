@@ -5,7 +5,7 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Visibility;
 import io.gossipdiscovery.spring.internal.node.DaemonThreads;
-import io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.RegisteredServer;
 
@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
  * Keeps the web server open at shutdown until callers use other instances.
  *
  * <p>This bean announces this node's instances as draining, and waits until all nodes have received
- * that change. It then waits one more second for calls that have already been sent. The setting
+ * that change. It then waits one more second for calls that have already been sent. The property
  * {@code shutdown.drain} limits the total time. If another instance of the same service is still
  * starting, the bean waits for all of that time.
  */
@@ -161,7 +161,7 @@ public final class ShutdownDrain implements SmartLifecycle {
                         .orElse(DEFAULT_PHASE_TIMEOUT);
         if (limit.compareTo(phase) > 0) {
             log.warn(
-                    "{}.shutdown.drain is {} ms, but {} ends it after {} ms. Raise that setting,"
+                    "{}.shutdown.drain is {} ms, but {} ends it after {} ms. Raise that property,"
                             + " or drain for a shorter time.",
                     GossipDiscoveryProperties.PREFIX,
                     limit.toMillis(),

@@ -47,9 +47,9 @@ public abstract class StatusCheck implements SmartLifecycle {
     }
 
     /**
-     * Validates the settings before each start. Returns false if there is nothing to check.
+     * Validates the properties before each start. Returns false if there is nothing to check.
      *
-     * @throws io.gossipdiscovery.spring.spi.InvalidGossipPropertyException if a setting is invalid
+     * @throws io.gossipdiscovery.spring.spi.InvalidGossipPropertyException if a property is invalid
      */
     protected abstract boolean prepare();
 

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.spring.internal.registration;
 
-import static io.gossipdiscovery.spring.internal.settings.GossipDiscoveryProperties.PREFIX;
+import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
 
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.spring.spi.FileSetting;
+import io.gossipdiscovery.spring.spi.FileProperty;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ public final class StatusFileCheck extends StatusCheck {
     private static final String PROPERTY = PREFIX + ".registration.status-file";
 
     private static final String FIX =
-            "Write UP into the file for an instance that gets calls, and anything else for one on hold.";
+            "Write UP into the file for an instance that gets calls, and anything else for one out of service.";
 
     /** The number of bytes that are read. The rest of the file is ignored. */
     private static final int MAX_BYTES = 256;
@@ -42,7 +42,7 @@ public final class StatusFileCheck extends StatusCheck {
     /** Creates a check that does nothing if the file is null or blank. */
     public StatusFileCheck(GossipAutoServiceRegistration registration, @Nullable String file) {
         super(registration, "status file " + file, Duration.ofSeconds(1));
-        this.file = file == null ? null : FileSetting.toPath(PROPERTY, file);
+        this.file = file == null ? null : FileProperty.toPath(PROPERTY, file);
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Warns once if a registered application still gets no calls after a while, and says what it is
- * waiting for. An instance that is deliberately on hold causes no warning.
+ * waiting for. An instance that is deliberately out of service causes no warning.
  */
 public final class UnlistedWarning
         implements ApplicationListener<InstanceRegisteredEvent<?>>, AutoCloseable {

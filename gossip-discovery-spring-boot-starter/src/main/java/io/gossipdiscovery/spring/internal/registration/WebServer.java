@@ -33,7 +33,7 @@ record WebServer(
                     "org.springframework.boot.web.server.AbstractConfigurableWebServerFactory",
                     WebServer.class.getClassLoader());
 
-    /** Predicts the web server's address from the settings, before the server has started. */
+    /** Predicts the web server's address from the properties, before the server has started. */
     static WebServer expected(ApplicationContext context) {
         Environment environment = context.getEnvironment();
         boolean isWeb =
@@ -90,7 +90,7 @@ record WebServer(
     }
 
     /**
-     * Reads the settings from the embedded server's factory, which also reflects programmatic
+     * Reads the properties from the embedded server's factory, which also reflects programmatic
      * customizations.
      */
     private static final class Embedded {

@@ -366,7 +366,7 @@ class ActuatorTest {
     }
 
     private static boolean serves(ConfigurableApplicationContext context, String service) {
-        return !context.getBean(GossipNode.class).discovery().route(service).entries().isEmpty();
+        return !context.getBean(GossipNode.class).discovery().select(service).entries().isEmpty();
     }
 
     private static String get(ConfigurableApplicationContext context, String path) {

@@ -53,7 +53,7 @@ class MetersTest {
     }
 
     @Test
-    void aSettingDisablesTheMeters() {
+    void aPropertyDisablesTheMeters() {
         ConfigurableApplicationContext context =
                 applications.start("shop", EXPOSED, "management.metrics.enable.gossip=false");
 

@@ -3,8 +3,8 @@ package io.gossipdiscovery.spring.internal.actuator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.catalog.HeldInstances;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.catalog.ExternalInstances;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.Applications;
@@ -59,13 +59,14 @@ class MetricsDocsTest {
                 APPLICATIONS.start(
                         "shop", "management.endpoints.web.exposure.include=metrics,prometheus");
         GossipNode node = shop.getBean(GossipNode.class);
-        await().atMost(LIMIT).until(() -> !node.discovery().route("shop").entries().isEmpty());
-        HeldInstances held = node.discovery().held();
-        held.announce(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.now(), LIMIT, ""));
-        held.hold(
+        await().atMost(LIMIT).until(() -> !node.discovery().select("shop").entries().isEmpty());
+        ExternalInstances external = node.discovery().externalInstances();
+        external.announce(
+                new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.now(), LIMIT, ""));
+        external.register(
                 Instance.of("shop", "shop-1", "10.9.0.1", 80)
                         .withRemote(new Instance.Remote("us", true, true, 0)),
-                Holding.ELSEWHERE);
+                ExternalState.ELSEWHERE);
         Applications.call(shop, "shop");
         await().atMost(LIMIT)
                 .until(() -> MetersTest.get(shop, "prometheus").contains("gossip_failover"));

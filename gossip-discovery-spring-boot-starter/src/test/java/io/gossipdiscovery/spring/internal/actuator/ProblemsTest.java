@@ -117,7 +117,7 @@ class ProblemsTest {
 
     private void register(String service, int port) {
         node.discovery().register(Instance.of(service, "id-" + port, "127.0.0.1", port));
-        await().atMost(LIMIT).until(() -> !node.discovery().route(service).entries().isEmpty());
+        await().atMost(LIMIT).until(() -> !node.discovery().select(service).entries().isEmpty());
     }
 
     private void call(String service, HttpStatus status) throws IOException {

@@ -9,7 +9,7 @@ import com.jayway.jsonpath.JsonPath;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.SiteLink.State;
@@ -101,19 +101,19 @@ class SitesTest {
     private void importsAreNoInstancesOfThisSite() {
         announce(State.CONNECTING, "");
         for (int i = 1; i <= 6; i++) {
-            link.held()
-                    .hold(
+            link.externalInstances()
+                    .register(
                             instance("orders", i, "team", "b")
                                     .withRemote(new Instance.Remote("us", false, true, 0)),
-                            Holding.ELSEWHERE);
+                            ExternalState.ELSEWHERE);
         }
         Map<String, String> ingress = Map.of("management.port", "81");
-        link.held()
-                .hold(
+        link.externalInstances()
+                .register(
                         Instance.of("ledger", "ingress", "127.0.0.1", startServer())
                                 .withMetadata(ingress)
                                 .withRemote(new Instance.Remote("us", true, false, 9)),
-                        Holding.ELSEWHERE);
+                        ExternalState.ELSEWHERE);
         link.register(instance("orders", 1, "team", "a"));
         announce(State.LINKED, "");
 
@@ -213,7 +213,7 @@ class SitesTest {
     }
 
     private void announce(State state, String problem) {
-        link.held()
+        link.externalInstances()
                 .announce(
                         new SiteLink(
                                 "eu",

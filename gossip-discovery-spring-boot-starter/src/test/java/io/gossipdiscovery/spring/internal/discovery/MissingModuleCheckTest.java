@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.Applications.WebApplication;
 import io.gossipdiscovery.spring.internal.discovery.shop.ShopApplication;
-import io.gossipdiscovery.spring.internal.settings.MissingModuleException;
+import io.gossipdiscovery.spring.internal.properties.MissingModuleException;
 
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;

@@ -45,12 +45,12 @@ class Clients {
     }
 
     @Bean
-    Answers answers() {
-        return new Answers();
+    QueryResponses answers() {
+        return new QueryResponses();
     }
 
     /** Records which nodes answered a probe. */
-    static final class Answers implements SwimListener, NodeStarter {
+    static final class QueryResponses implements SwimListener, NodeStarter {
         final Set<NodeId> from = ConcurrentHashMap.newKeySet();
 
         @Override

@@ -11,7 +11,7 @@ import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.internal.loadbalancer.Clients.Answers;
+import io.gossipdiscovery.spring.internal.loadbalancer.Clients.QueryResponses;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;
@@ -173,14 +173,14 @@ class FailedCallsTest {
     @Test
     void anEjectionChangesNothingForOtherApplications() {
         GossipNode other = providers.get(1).node;
-        await().atMost(LIMIT).until(() -> other.discovery().route(service).entries().size() == 2);
+        await().atMost(LIMIT).until(() -> other.discovery().select(service).entries().size() == 2);
         NodeId owner = providers.get(0).node.discovery().self();
         warmUp(once, Caller.REST_TEMPLATE);
 
         providers.get(0).stopServing();
         assertThat(failedOf(once, Caller.REST_TEMPLATE)).isEqualTo(1);
 
-        Answers answers = once.getBean(Answers.class);
+        QueryResponses answers = once.getBean(QueryResponses.class);
         answers.from.clear();
         await().atMost(LIMIT).until(() -> answers.from.contains(owner));
         for (GossipNode node :
@@ -188,8 +188,8 @@ class FailedCallsTest {
                         once.getBean(GossipNode.class),
                         retrying.getBean(GossipNode.class),
                         providers.get(1).node)) {
-            assertThat(node.discovery().route(service).entries()).hasSize(2);
-            assertThat(node.discovery().route(service).isLastResort()).isFalse();
+            assertThat(node.discovery().select(service).entries()).hasSize(2);
+            assertThat(node.discovery().select(service).isLastResort()).isFalse();
         }
         assertThat(listed(once)).hasSize(2);
         assertThat(listed(retrying)).hasSize(2);

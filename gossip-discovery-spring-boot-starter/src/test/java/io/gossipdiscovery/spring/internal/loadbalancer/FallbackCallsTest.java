@@ -9,7 +9,7 @@ import com.jayway.jsonpath.JsonPath;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.balancer.Offer;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.SiteLink;
@@ -67,7 +67,7 @@ class FallbackCallsTest {
 
     /** The instances that a plain fallback must not lead to. */
     enum Restriction {
-        ON_HOLD(it -> it.withStatus(InstanceStatus.OUT_OF_SERVICE)),
+        OUT_OF_SERVICE(it -> it.withStatus(InstanceStatus.OUT_OF_SERVICE)),
         FILTERED(it -> it.withMetadata(Map.of("canary", "true"))),
         SECURE(it -> it.withSecure(true)),
         HTTPS_SCHEME(it -> it.withMetadata(Map.of("scheme", "https"))),
@@ -81,7 +81,7 @@ class FallbackCallsTest {
 
         /** TLS and API versions describe the service, whereas the others concern one instance. */
         boolean outlivesInstance() {
-            return this != ON_HOLD && this != FILTERED;
+            return this != OUT_OF_SERVICE && this != FILTERED;
         }
     }
 
@@ -162,7 +162,7 @@ class FallbackCallsTest {
     @Test
     void anotherSiteComesBeforeTheFallback() {
         GossipDiscovery node = node(caller);
-        node.held()
+        node.externalInstances()
                 .announce(
                         new SiteLink(
                                 "eu",
@@ -172,11 +172,11 @@ class FallbackCallsTest {
                                 Instant.EPOCH,
                                 Duration.ZERO,
                                 ""));
-        node.held()
-                .hold(
+        node.externalInstances()
+                .register(
                         instance.withRemote(new Instance.Remote("us", true, true, 0)),
-                        Holding.ELSEWHERE);
-        await().atMost(LIMIT).until(() -> !node.route(service).instances().isEmpty());
+                        ExternalState.ELSEWHERE);
+        await().atMost(LIMIT).until(() -> !node.select(service).instances().isEmpty());
 
         assertThat(Stream.generate(() -> call(caller)).limit(20)).containsOnly("pod");
     }
@@ -213,10 +213,10 @@ class FallbackCallsTest {
 
     /**
      * The control is a Service that also has a ready pod without gossip, and so answers every call.
-     * Only an instance that is withheld on purpose is a reason to do worse.
+     * Only an instance that is out of service on purpose is a reason to do worse.
      */
     @Test
-    void afterAnyHistoryOnlyAWithheldInstanceRulesTheFallbackOut() {
+    void afterAnyHistoryOnlyAnInstanceOutOfServiceRulesTheFallbackOut() {
         long seed = Long.getLong("sim.seed", 1);
         Random random = new Random(seed);
         InstanceStatus[] statuses = InstanceStatus.values();
@@ -280,7 +280,7 @@ class FallbackCallsTest {
             peer.node
                     .discovery()
                     .register(
-                            Restriction.ON_HOLD.change.apply(
+                            Restriction.OUT_OF_SERVICE.change.apply(
                                     instance.withId("idle").withPort(peer.instance.port())));
             await().atMost(LIMIT).until(() -> node(caller).catalog().all(service).size() == 2);
 
@@ -289,7 +289,7 @@ class FallbackCallsTest {
                     .until(
                             () ->
                                     node(caller).catalog().all(service).stream()
-                                            .noneMatch(CatalogEntry::isAnnounced));
+                                            .noneMatch(CatalogEntry::isRegistered));
 
             assertThat(chosen(service)).isEqualTo("pod");
             assertThat(balancer(caller).balancer().offer(Offer.ALL, System.nanoTime()))

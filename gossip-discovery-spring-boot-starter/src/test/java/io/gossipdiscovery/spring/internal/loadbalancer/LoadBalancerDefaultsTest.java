@@ -78,7 +78,7 @@ class LoadBalancerDefaultsTest {
                             () ->
                                     caller.getBean(GossipNode.class)
                                                     .discovery()
-                                                    .route("stock")
+                                                    .select("stock")
                                                     .entries()
                                                     .size()
                                             == 2);

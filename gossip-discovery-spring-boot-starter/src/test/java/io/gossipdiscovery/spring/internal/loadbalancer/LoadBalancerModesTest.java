@@ -121,7 +121,7 @@ class LoadBalancerModesTest {
         await().atMost(LIMIT)
                 .until(
                         () ->
-                                node.discovery().route("cart").entries().stream()
+                                node.discovery().select("cart").entries().stream()
                                         .anyMatch(l -> l.instance().id().equals("cart-" + number)));
     }
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.internal.report.PrometheusTargets;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.Applications;
@@ -56,7 +56,7 @@ class OtherSitesTest {
         far = new Provider("any", "far", "test-" + UUID.randomUUID(), "");
         providers.add(far);
         node.discovery()
-                .held()
+                .externalInstances()
                 .announce(
                         new SiteLink(
                                 "eu",
@@ -123,7 +123,7 @@ class OtherSitesTest {
         until(
                 () ->
                         client.apply("http://cart/").equals("far")
-                                && routing.route(node.catalog(), "cart", System.nanoTime())
+                                && routing.select(node.catalog(), "cart", System.nanoTime())
                                         .remoteLeftOut()
                                         .containsValue(InstanceState.EJECTED));
     }
@@ -159,11 +159,11 @@ class OtherSitesTest {
                 instance.withService(service)
                         .withMetadata(Map.of("management.port", "81"))
                         .withRemote(new Instance.Remote("us", true, true, 0));
-        node.discovery().held().hold(imported, Holding.ELSEWHERE);
+        node.discovery().externalInstances().register(imported, ExternalState.ELSEWHERE);
         until(
                 () ->
                         node.discovery()
-                                .route(imported.qualifiedService())
+                                .select(imported.qualifiedService())
                                 .instances()
                                 .contains(imported));
     }
@@ -173,7 +173,7 @@ class OtherSitesTest {
                 new Provider(
                         service, id, node.cluster(), node.discovery().self().address().toString());
         providers.add(provider);
-        until(() -> node.discovery().route(service).instances().contains(provider.instance));
+        until(() -> node.discovery().select(service).instances().contains(provider.instance));
         return provider;
     }
 

@@ -68,7 +68,7 @@ class OutlierReportTest {
                 applications.start(
                         "shop",
                         "management.endpoints.web.exposure.include=gossip,metrics",
-                        "logging.level." + CallLog.class.getPackageName() + "=info");
+                        "logging.level." + BalancerNodeAdapter.class.getPackageName() + "=info");
         node = shop.getBean(NodeLifecycle.class);
     }
 
@@ -260,7 +260,7 @@ class OutlierReportTest {
 
     private void awaitCallable(int count) {
         await().atMost(LIMIT)
-                .until(() -> node.discovery().route(service).entries().size() == count);
+                .until(() -> node.discovery().select(service).entries().size() == count);
     }
 
     private DocumentContext get(String endpoint) {

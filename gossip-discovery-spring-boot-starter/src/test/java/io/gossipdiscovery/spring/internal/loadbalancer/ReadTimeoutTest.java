@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
-import io.gossipdiscovery.spring.internal.loadbalancer.Clients.Answers;
+import io.gossipdiscovery.spring.internal.loadbalancer.Clients.QueryResponses;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
@@ -35,7 +35,7 @@ class ReadTimeoutTest {
                         "gossip.discovery.probe.interval=1m");
         GossipNode node = caller.getBean(GossipNode.class);
         LoadBalancerClient client = caller.getBean(LoadBalancerClient.class);
-        Answers answers = caller.getBean(Answers.class);
+        QueryResponses answers = caller.getBean(QueryResponses.class);
         LoadBalancerRequest<Object> timeout =
                 instance -> {
                     throw new SocketTimeoutException("Read timed out");

@@ -93,7 +93,7 @@ class WhoGetsCallsTest {
     void ifTheOnlyUpInstanceRefusesADrainingOneGetsTheCalls() {
         Provider up = provider("up");
         Provider draining = provider("draining");
-        announce(draining, draining.instance.withStatus(InstanceStatus.DRAINING));
+        register(draining, draining.instance.withStatus(InstanceStatus.DRAINING));
         up.stopServing();
 
         assertThat(answered(caller, Caller.REST_CLIENT)).isEqualTo(CALLS - 1);
@@ -104,8 +104,8 @@ class WhoGetsCallsTest {
     @Test
     void ifTheOnlyUpInstanceHasNoPortADrainingOneGetsTheCalls() {
         Provider draining = provider("draining");
-        announce(draining, draining.instance.withStatus(InstanceStatus.DRAINING));
-        announce(draining, Instance.of(service, "worker", "127.0.0.1", 0));
+        register(draining, draining.instance.withStatus(InstanceStatus.DRAINING));
+        register(draining, Instance.of(service, "worker", "127.0.0.1", 0));
 
         assertThat(answered(caller, Caller.REST_CLIENT)).isEqualTo(CALLS);
         assertThat(shownAsCalled()).containsExactly("draining");
@@ -115,7 +115,7 @@ class WhoGetsCallsTest {
     void theEndpointKnowsTheFilters() {
         provider("plain");
         Provider canary = provider("canary");
-        announce(canary, canary.instance.withMetadata(Map.of("canary", "true")));
+        register(canary, canary.instance.withMetadata(Map.of("canary", "true")));
 
         assertThat(chosen()).containsExactly("plain");
         assertThat(shownAsCalled()).containsExactly("plain");
@@ -161,7 +161,7 @@ class WhoGetsCallsTest {
     void withoutEjectionTheRetryStillGoesToAnotherInstance(Caller client) {
         provider("far");
         Provider near = provider("near");
-        announce(near, near.instance.withMetadata(Map.of("zone", "a")));
+        register(near, near.instance.withMetadata(Map.of("zone", "a")));
         near.stopServing();
 
         assertThat(answered(withoutEjection, client)).isEqualTo(CALLS);
@@ -190,7 +190,7 @@ class WhoGetsCallsTest {
         return process;
     }
 
-    private void announce(Provider provider, Instance instance) {
+    private void register(Provider provider, Instance instance) {
         provider.node.discovery().register(instance);
         awaitKnown(provider.node.discovery(), instance);
     }

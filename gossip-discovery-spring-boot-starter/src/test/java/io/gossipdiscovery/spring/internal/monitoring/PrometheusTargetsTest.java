@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.internal.monitoring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.report.PrometheusTargets;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.discovery.SingleNode;
@@ -17,7 +17,7 @@ import java.util.Map;
 class PrometheusTargetsTest {
 
     @Test
-    void aHeldInstanceIsATargetOnlyIfItHasAnActuator() {
+    void anExternalInstanceIsATargetOnlyIfItHasAnActuator() {
         try (SingleNode single = new SingleNode()) {
             Instance old =
                     Instance.of("old", "old-1", "127.0.0.1", 8081)
@@ -25,9 +25,9 @@ class PrometheusTargetsTest {
                             .withStatus(InstanceStatus.DOWN);
             single.node
                     .discovery()
-                    .held()
-                    .hold(Instance.of("db", "db-1", "127.0.0.1", 5432), Holding.BESIDE);
-            single.node.discovery().held().hold(old, Holding.ELSEWHERE);
+                    .externalInstances()
+                    .register(Instance.of("db", "db-1", "127.0.0.1", 5432), ExternalState.BESIDE);
+            single.node.discovery().externalInstances().register(old, ExternalState.ELSEWHERE);
             single.node.discovery().register(Instance.of("stock", "stock-1", "127.0.0.1", 8080));
             single.await("stock", entries -> !entries.isEmpty());
 

@@ -30,7 +30,7 @@ class LoopbackWarningTest {
     }
 
     @Test
-    void theDefaultSettingsOnKubernetesLogAWarning(CapturedOutput output) {
+    void theDefaultPropertiesOnKubernetesLogAWarning(CapturedOutput output) {
         LoopbackWarning.check(Settings.of(), kubernetes);
 
         assertThat(output)
@@ -43,7 +43,7 @@ class LoopbackWarningTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"seeds=", "bind.address=127.0.0.1"})
-    void explicitSettingsLogNoWarning(String setting, CapturedOutput output) {
+    void explicitPropertiesLogNoWarning(String setting, CapturedOutput output) {
         String[] pair = setting.split("=", 2);
         kubernetes.setProperty("gossip.discovery." + pair[0], pair[1]);
 

@@ -247,7 +247,7 @@ class ConfigMappingTest {
                 "registration.port=70000|registration.port is 70000|1 to 65535",
                 "load-balancer.ejection-time=-1s|load-balancer.ejection-time is PT-1S|500ms"
             })
-    void anInvalidSettingIsRefusedWithTheFix(String setting, String problem, String fix) {
+    void anInvalidPropertyIsRefusedWithTheFix(String setting, String problem, String fix) {
         assertThatExceptionOfType(InvalidGossipPropertyException.class)
                 .isThrownBy(() -> map(setting))
                 .withMessageStartingWith("gossip.discovery." + problem)
@@ -255,7 +255,7 @@ class ConfigMappingTest {
     }
 
     @Test
-    void securitySettingsMustNotContradictEachOther() {
+    void securityPropertiesMustNotContradictEachOther() {
         refuses("gossip.discovery.security", "security.key=" + KEY, "security.mode=none")
                 .satisfies(e -> assertThat(e.fix()).contains("remove one of them"));
         refuses("gossip.discovery.security", "security.key=" + KEY, "security.key-file=/key")

@@ -90,14 +90,14 @@ class AdditionalServicesTest {
     }
 
     @Test
-    void withoutAWebServerThePortIsASetting() {
+    void withoutAWebServerThePortIsAProperty() {
         start("shop", NO_WEB, "gossip.discovery.registration.port=7000");
 
         assertThat(awaitInstance("shop", InstanceStatus.UP).port()).isEqualTo(7000);
     }
 
     @Test
-    void theSettingReplacesThePortOfTheWebServer() {
+    void thePropertyReplacesThePortOfTheWebServer() {
         ConfigurableApplicationContext shop =
                 start("shop", "gossip.discovery.registration.port=8443");
 
@@ -181,7 +181,7 @@ class AdditionalServicesTest {
         @Override
         public void run(ApplicationArguments arguments) {
             await().atMost(LIMIT).until(() -> !node.catalog().all("shop").isEmpty());
-            assertThat(node.discovery().route("shop").entries()).isEmpty();
+            assertThat(node.discovery().select("shop").entries()).isEmpty();
             seen =
                     node.catalog().all("shop").stream()
                             .map(listing -> listing.instance().status())

@@ -88,10 +88,10 @@ class AutomaticRegistrationTest {
         AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
         awaitStatus(context, InstanceStatus.DRAINING);
         GossipDiscovery node = context.getBean(GossipNode.class).discovery();
-        assertThat(node.route("shop").instances()).as("the last resort").hasSize(1);
+        assertThat(node.select("shop").instances()).as("the last resort").hasSize(1);
 
         awaitStatus(context, InstanceStatus.DOWN);
-        assertThat(node.route("shop").instances()).isEmpty();
+        assertThat(node.select("shop").instances()).isEmpty();
 
         AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
         awaitStatus(context, InstanceStatus.UP);
@@ -104,7 +104,8 @@ class AutomaticRegistrationTest {
 
         start("gossip.discovery.join.timeout=30s");
 
-        assertThat(caller.getBean(GossipNode.class).discovery().route("shop").entries()).hasSize(1);
+        assertThat(caller.getBean(GossipNode.class).discovery().select("shop").entries())
+                .hasSize(1);
     }
 
     @Test

@@ -27,16 +27,14 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/**
- * Which statuses an instance announces from the moment at which its application is told to stop.
- */
+/** Which statuses an instance reports from the moment at which its application is told to stop. */
 @Tag("slow")
 class StatusAtShutdownTest {
     private final Applications applications = new Applications();
     private final ConfigurableApplicationContext stock =
             applications.start(
-                    "stock", new Class<?>[] {Applications.WebApplication.class, Announced.class});
-    private final Announced announced = stock.getBean(Announced.class);
+                    "stock", new Class<?>[] {Applications.WebApplication.class, Registered.class});
+    private final Registered registered = stock.getBean(Registered.class);
 
     @AfterEach
     void stop() {
@@ -73,13 +71,13 @@ class StatusAtShutdownTest {
     }
 
     private List<InstanceStatus> statusesAtShutdownFrom(InstanceStatus first) {
-        await().atMost(Duration.ofSeconds(30)).until(() -> announced.last == first);
-        announced.changes.clear();
+        await().atMost(Duration.ofSeconds(30)).until(() -> registered.last == first);
+        registered.changes.clear();
         stock.close();
-        return List.copyOf(announced.changes);
+        return List.copyOf(registered.changes);
     }
 
-    static class Announced implements MemberListener, NodeStarter {
+    static class Registered implements MemberListener, NodeStarter {
         final Queue<InstanceStatus> changes = new ConcurrentLinkedQueue<>();
         volatile InstanceStatus last;
 

@@ -73,8 +73,9 @@ class UnlistedWarningTest {
     }
 
     @Test
-    void refusedTrafficIsNamedButAnInstanceOnHoldIsNot(@TempDir Path folder) throws IOException {
-        Path status = Files.writeString(folder.resolve("status"), "hold");
+    void refusedTrafficIsNamedButAnInstanceOutOfServiceIsNot(@TempDir Path folder)
+            throws IOException {
+        Path status = Files.writeString(folder.resolve("status"), "anything-else");
         ApplicationContext shop =
                 applications.start(
                         "shop",

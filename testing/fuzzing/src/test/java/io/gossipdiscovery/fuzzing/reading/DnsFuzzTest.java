@@ -52,8 +52,8 @@ class DnsFuzzTest {
     void anyPacketIsAnsweredOrDropped(byte[] packet) throws IOException {
         byte[] answer = ANSWERS.answer(packet, Transport.UDP);
 
-        boolean isQuery = packet.length >= 12 && packet[2] >= 0;
-        assertThat(answer != null).isEqualTo(isQuery);
+        boolean isReadOnly = packet.length >= 12 && packet[2] >= 0;
+        assertThat(answer != null).isEqualTo(isReadOnly);
         if (answer != null) {
             int limit = new Message(answer).getOPT() == null ? 512 : 1232;
             assertThat(answer.length).isLessThanOrEqualTo(limit);

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Calls the instances of a node's route in round robin, one call after the other. It does not retry
- * on another instance, so each gap in the route counts as a failed call.
+ * Calls the instances of a node's selection in round robin, one call after the other. It does not
+ * retry on another instance, so each gap in the selection counts as a failed call.
  */
 final class ContinuousCaller {
     private static final Duration PAUSE = Duration.ofMillis(50);
@@ -46,9 +46,9 @@ final class ContinuousCaller {
     }
 
     private static Calls call(GossipDiscovery node, String service, Calls earlier) {
-        List<Instance> instances = node.route(service).instances();
+        List<Instance> instances = node.select(service).instances();
         if (instances.isEmpty()) {
-            return earlier.plusFailure("The route has no instance");
+            return earlier.plusFailure("The selection has no instance");
         }
         Instance next = instances.get(earlier.total() % instances.size());
         try {

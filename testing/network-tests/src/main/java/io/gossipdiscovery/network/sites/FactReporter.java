@@ -74,7 +74,7 @@ final class FactReporter implements MemberListener {
         }
         for (String service : services) {
             facts.put(Fact.listed(service), hosts(catalog.all(service)));
-            facts.put(Fact.called(service), hosts(router.route(catalog, service).entries()));
+            facts.put(Fact.called(service), hosts(router.select(catalog, service).entries()));
         }
         facts.forEach(
                 (topic, value) -> {

@@ -41,7 +41,7 @@ import java.util.concurrent.Executors;
  * stop NODE                        stops a link node in an orderly way
  * register NODE SERVICE            registers the web server
  * deregister NODE SERVICE
- * call NODE SERVICE                calls the first instance of the route
+ * call NODE SERVICE                calls the first instance of the selection
  * start-calls NODE SERVICE         starts a {@link ContinuousCaller}
  * stop-calls                       stops it, and answers its {@link Calls}
  * http METHOD URL [BODY]           answers the status and the body
@@ -115,7 +115,7 @@ final class SiteProcess {
             case "register" -> node(words[1]).register(instance(words[1], words[2]));
             case "deregister" -> node(words[1]).deregister(instance(words[1], words[2]));
             case "call" -> {
-                Instance first = node(words[1]).route(words[2]).instances().get(0);
+                Instance first = node(words[1]).select(words[2]).instances().get(0);
                 return http("GET", "http://" + first.host() + ":" + first.port() + "/", "");
             }
             case "start-calls" -> caller.start(node(words[1]), words[2]);

@@ -226,7 +226,7 @@ final class Company implements AutoCloseable {
         List<Integer> expected = Stream.of(ports).sorted().toList();
         await().until(
                         () ->
-                                observer.route(service).instances().stream()
+                                observer.select(service).instances().stream()
                                         .map(Instance::port)
                                         .sorted()
                                         .toList(),

@@ -245,24 +245,24 @@ class EurekaClientsTest {
         await().until(
                         () ->
                                 company.observer.catalog().all("both").stream()
-                                        .map(it -> it.isUp() && !it.isHeld())
+                                        .map(it -> it.isUp() && !it.isExternal())
                                         .toList(),
                         List.of(true)::equals);
         awaitKnown(port, "both", port);
         assertThat(Http.get(port, "/call/modern")).isEqualTo("hello");
 
-        List<Integer> held = new CopyOnWriteArrayList<>();
+        List<Integer> external = new CopyOnWriteArrayList<>();
         company.add(
                 company.observer.watch(
                         catalog ->
-                                held.add(
+                                external.add(
                                         (int)
                                                 catalog.all("both").stream()
-                                                        .filter(it -> it.isHeld())
+                                                        .filter(it -> it.isExternal())
                                                         .count())));
         both.stop();
         await().until(() -> company.observer.catalog().all("both").isEmpty());
-        assertThat(held).containsOnly(0);
+        assertThat(external).containsOnly(0);
         assertThat(both.output()).contains("registration status: 204", "deregister  status: 200");
         assertThat(complaints(both)).isEmpty();
     }

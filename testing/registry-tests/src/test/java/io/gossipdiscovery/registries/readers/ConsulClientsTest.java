@@ -13,7 +13,7 @@ import com.google.gson.JsonParser;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.PrometheusTargets;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 
@@ -249,12 +249,14 @@ class ConsulClientsTest {
                         .withStatus(InstanceStatus.DOWN),
                 Instance.of("basket", "same-port", "::1", 80),
                 Instance.of("job", "no-port", FIRST, 0));
-        shop.node.held().hold(Instance.of("db", "db", FIRST, 5432), Holding.BESIDE);
         shop.node
-                .held()
-                .hold(
+                .externalInstances()
+                .register(Instance.of("db", "db", FIRST, 5432), ExternalState.BESIDE);
+        shop.node
+                .externalInstances()
+                .register(
                         Instance.of("old", "old", SECOND, 80).withMetadata(actuator),
-                        Holding.ELSEWHERE);
+                        ExternalState.ELSEWHERE);
         RunningNode crashed = shop.start(Instance.of("ledger", "crashed", "127.0.0.1", 70));
         crashed.close();
         await().atMost(Shop.LIMIT).until(() -> shop.node.catalog().all("ledger").isEmpty());

@@ -167,7 +167,7 @@ class DnsClientsTest {
     @EnumSource(names = "HAPROXY", mode = EnumSource.Mode.EXCLUDE)
     @SuppressWarnings("try")
     void callsAllOf200Instances(Proxy proxy) throws Exception {
-        Set<String> hosts = shop.holdMany();
+        Set<String> hosts = shop.registerMany();
         try (Program program = start(proxy)) {
             Set<String> called = new HashSet<>();
             await().atMost(Shop.LIMIT)
@@ -211,7 +211,7 @@ class DnsClientsTest {
 
     @Test
     void digGetsAllOf200Instances() throws Exception {
-        Set<String> hosts = shop.holdMany();
+        Set<String> hosts = shop.registerMany();
 
         assertThat(dig("orders.service.consul")).containsExactlyInAnyOrderElementsOf(hosts);
         assertThat(dig("orders.service.consul", "SRV"))

@@ -10,7 +10,7 @@ import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.registries.clients.Child;
@@ -56,7 +56,7 @@ class OtherSitesTest {
     @BeforeEach
     void link() {
         shop.node
-                .held()
+                .externalInstances()
                 .announce(
                         new SiteLink(
                                 "eu",
@@ -71,9 +71,9 @@ class OtherSitesTest {
                         .withService("orders")
                         .withMetadata(Map.of())
                         .withRemote(new Instance.Remote("us", true, true, 0));
-        shop.node.held().hold(far, Holding.ELSEWHERE);
+        shop.node.externalInstances().register(far, ExternalState.ELSEWHERE);
         await().atMost(Shop.LIMIT)
-                .until(() -> shop.node.route("orders--us").instances().contains(far));
+                .until(() -> shop.node.select("orders--us").instances().contains(far));
     }
 
     @AfterEach

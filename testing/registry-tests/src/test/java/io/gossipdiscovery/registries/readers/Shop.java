@@ -11,7 +11,7 @@ import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 
 import java.io.IOException;
@@ -136,12 +136,13 @@ final class Shop implements AutoCloseable {
                 .anyMatch(it -> it.instance().equals(instance));
     }
 
-    /** Holds 200 instances, and returns their hosts. */
-    Set<String> holdMany() {
+    /** Registers 200 instances, and returns their hosts. */
+    Set<String> registerMany() {
         for (int i = 1; i <= 200; i++) {
-            node.held().hold(serve("127.0.1." + i).withId("i" + i), Holding.ELSEWHERE);
+            node.externalInstances()
+                    .register(serve("127.0.1." + i).withId("i" + i), ExternalState.ELSEWHERE);
         }
-        await().atMost(LIMIT).until(() -> node.route("orders").instances().size() == 200);
+        await().atMost(LIMIT).until(() -> node.select("orders").instances().size() == 200);
         return Set.copyOf(servers.keySet());
     }
 

@@ -41,7 +41,7 @@ final class GossipDiscoveryNode implements Node {
 
     @Override
     public Set<Integer> members() {
-        return node.route(SERVICE).entries().stream()
+        return node.select(SERVICE).entries().stream()
                 .map(entry -> entry.instance().port())
                 .collect(Collectors.toSet());
     }

@@ -12,18 +12,18 @@ import java.util.stream.Stream;
  * @param before the permissions that each token used to grant, keyed by the hash of the token
  * @param after the permissions that each token grants now, keyed in the same way
  */
-public record TokenChange(Map<String, Party> before, Map<String, Party> after) {
+public record TokenChange(Map<String, Tenant> before, Map<String, Tenant> after) {
 
     /**
      * Returns whether the token with which an instance was registered has been removed, or has lost
      * a permission that the registration needs.
      *
-     * @param owner the {@link Party#name} that is stored in the registration
+     * @param owner the {@link Tenant#name} that is stored in the registration
      * @param credential the hash of the token, or an empty string if the client has not contacted
      *     this bridge
      */
-    public boolean revokes(String owner, String credential, Predicate<Party> hasRights) {
-        List<Party> owners =
+    public boolean revokes(String owner, String credential, Predicate<Tenant> hasRights) {
+        List<Tenant> owners =
                 before.values().stream()
                         .filter(
                                 it ->

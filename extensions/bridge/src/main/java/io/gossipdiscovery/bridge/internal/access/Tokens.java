@@ -42,10 +42,10 @@ public final class Tokens {
     private final SecretFile file;
 
     /**
-     * The {@link Party} of each token, keyed by the token's hash so that lookup times reveal
+     * The {@link Tenant} of each token, keyed by the token's hash so that lookup times reveal
      * nothing about the tokens.
      */
-    private volatile Map<String, Party> byHash;
+    private volatile Map<String, Tenant> byHash;
 
     private String contents;
     private @Nullable String lastProblem;
@@ -67,11 +67,11 @@ public final class Tokens {
      * Returns the identity and permissions that a token grants, or null if the token is unknown.
      * Every known token grants read access.
      */
-    public @Nullable Party find(String token) {
+    public @Nullable Tenant find(String token) {
         return byHash.get(hash(token));
     }
 
-    public Collection<Party> parties() {
+    public Collection<Tenant> tenants() {
         return Collections.unmodifiableCollection(byHash.values());
     }
 
@@ -87,7 +87,7 @@ public final class Tokens {
      * @return empty if the tokens are still the same
      */
     public Optional<TokenChange> reload() {
-        Map<String, Party> earlier = byHash;
+        Map<String, Tenant> earlier = byHash;
         try {
             String latest = file.readPrivate();
             if (!latest.equals(contents)) {
@@ -108,8 +108,8 @@ public final class Tokens {
         return earlier == byHash ? Optional.empty() : Optional.of(new TokenChange(earlier, byHash));
     }
 
-    private static Map<String, Party> parse(List<String> lines) {
-        Map<String, Party> tokens = new HashMap<>();
+    private static Map<String, Tenant> parse(List<String> lines) {
+        Map<String, Tenant> tokens = new HashMap<>();
         List<Integer> weakLines = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i).strip();
@@ -120,7 +120,7 @@ public final class Tokens {
             if (isWeak(words[0])) {
                 weakLines.add(i + 1);
             }
-            if (tokens.put(hash(words[0]), party(i, words[0], words.length > 1 ? words[1] : ""))
+            if (tokens.put(hash(words[0]), tenant(i, words[0], words.length > 1 ? words[1] : ""))
                     != null) {
                 throw wrongLine(i, "repeats a token. Write each token once.");
             }
@@ -138,7 +138,7 @@ public final class Tokens {
         return tokens;
     }
 
-    private static Party party(int line, String token, String rights) {
+    private static Tenant tenant(int line, String token, String rights) {
         Matcher parts = RIGHTS.matcher(rights);
         if (!parts.matches()) {
             throw wrongLine(line, "must be 'TOKEN read' or 'TOKEN register orders,stock-*'.");
@@ -146,12 +146,12 @@ public final class Tokens {
         // The client's name is not secret, and normally contains part of the token's hash. An
         // attacker could use that hash to find a short token by brute force. The name for a short
         // token is therefore derived from the token's permissions.
-        String name = Party.TOKEN_PREFIX + hash(isWeak(token) ? rights : token).substring(0, 8);
+        String name = Tenant.TOKEN_PREFIX + hash(isWeak(token) ? rights : token).substring(0, 8);
         ServicePatterns services =
                 parts.group(1) == null
                         ? ServicePatterns.NONE
                         : new ServicePatterns(List.of(parts.group(1).split(",")));
-        return new Party(name, hash(token), services, parts.group(2) != null);
+        return new Tenant(name, hash(token), services, parts.group(2) != null);
     }
 
     /**

@@ -132,8 +132,8 @@ public final class BridgeConfig {
     }
 
     /**
-     * Forbids all nodes to check the ports of these services, which they do while no bridge
-     * announces the instances.
+     * Forbids all nodes to check the ports of these services, which they do while no bridge has
+     * registered the instances.
      *
      * @param services service names, in which {@code *} stands for any text
      */

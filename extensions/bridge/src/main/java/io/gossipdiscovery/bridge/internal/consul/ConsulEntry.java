@@ -4,7 +4,7 @@ import io.gossipdiscovery.bridge.internal.runtime.RemoteInstances;
 import io.gossipdiscovery.bridge.internal.runtime.ServiceAliases;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.model.Instance;
 
 import org.jspecify.annotations.Nullable;
@@ -34,16 +34,17 @@ record ConsulEntry(
      * excluded instances whose nodes are not dead. Instances of other sites are listed only while
      * they receive calls, because some clients ignore the "critical" health status.
      */
-    static List<ConsulEntry> list(String service, Route route, ServiceAliases tags) {
+    static List<ConsulEntry> list(String service, Selection selection, ServiceAliases tags) {
         // Key the entries by Consul node and instance id, so that no id appears twice on a node.
         // After a restart, the catalog may list both the old and the new process under one id, and
         // Traefik would mix up their health checks.
         Map<List<String>, ConsulEntry> all = new LinkedHashMap<>();
-        route.entries().forEach(it -> of(service, it, tags, null).addTo(all));
-        route.leftOut()
+        selection.entries().forEach(it -> of(service, it, tags, null).addTo(all));
+        selection
+                .leftOut()
                 .forEach(
                         (it, reason) -> {
-                            if (it.isAnnounced() || it.isHeld()) {
+                            if (it.isRegistered() || it.isExternal()) {
                                 of(service, it, tags, reason).addTo(all);
                             }
                         });

@@ -2,7 +2,7 @@ package io.gossipdiscovery.bridge.internal.consul;
 
 import io.gossipdiscovery.bridge.internal.runtime.ServiceAliases;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.LruMap;
@@ -52,9 +52,9 @@ final class SnapshotCache {
      * @param lists the cache keys of the service lists that include this service, such as {@link
      *     #ALL} or the key for all services of one site
      */
-    private record Service(Route route, IndexedSnapshot snapshot, Set<String> lists) {}
+    private record Service(Selection selection, IndexedSnapshot snapshot, Set<String> lists) {}
 
-    private record Source(String name, Route route, Set<String> lists) {}
+    private record Source(String name, Selection selection, Set<String> lists) {}
 
     private final Router router = Router.create().inBackground();
     private final Router here = router.withoutFailover();
@@ -135,17 +135,18 @@ final class SnapshotCache {
             String list = ServiceName.inSite(ALL, site.name());
             for (String name : site.services()) {
                 Set<String> in = listed.remove(name) ? Set.of(ALL, list) : Set.of(list);
-                all.add(new Source(name, router.route(catalog, name), in));
+                all.add(new Source(name, router.select(catalog, name), in));
             }
         }
-        listed.forEach(name -> all.add(new Source(name, router.route(catalog, name), Set.of(ALL))));
+        listed.forEach(
+                name -> all.add(new Source(name, router.select(catalog, name), Set.of(ALL))));
         if (home.isPresent()) {
             Set<String> in = Set.of(ServiceName.inSite(ALL, home.get()));
             for (String name : listed) {
                 all.add(
                         new Source(
                                 ServiceName.inSite(name, home.get()),
-                                here.route(catalog, name),
+                                here.select(catalog, name),
                                 in));
             }
         }
@@ -154,14 +155,14 @@ final class SnapshotCache {
 
     private Service next(@Nullable Service old, Source source, long index) {
         boolean isInSameLists = old != null && old.lists.equals(source.lists);
-        if (old != null && isInSameLists && old.route == source.route) {
+        if (old != null && isInSameLists && old.selection == source.selection) {
             return old;
         }
-        List<ConsulEntry> entries = ConsulEntry.list(source.name, source.route, tags);
+        List<ConsulEntry> entries = ConsulEntry.list(source.name, source.selection, tags);
         if (old != null && isInSameLists && old.snapshot.entries.equals(entries)) {
-            return new Service(source.route, old.snapshot, source.lists);
+            return new Service(source.selection, old.snapshot, source.lists);
         }
-        return new Service(source.route, new IndexedSnapshot(index, entries), source.lists);
+        return new Service(source.selection, new IndexedSnapshot(index, entries), source.lists);
     }
 
     /**

@@ -132,7 +132,7 @@ public final class DnsAnswers {
                             zone.update(catalog);
                             List<Instance> all = new ArrayList<>();
                             for (String service : RemoteInstances.withUnlisted(catalog)) {
-                                all.addAll(node.route(service).instances());
+                                all.addAll(node.select(service).instances());
                             }
                             lookUpNewHosts(all);
                         },
@@ -150,7 +150,7 @@ public final class DnsAnswers {
     }
 
     private List<InetAddress> resolve(Instance instance, long nowNanos) {
-        return hosts.get(instance.host(), () -> InstanceQuota.partyOf(instance), nowNanos);
+        return hosts.get(instance.host(), () -> InstanceQuota.tenantOf(instance), nowNanos);
     }
 
     /**

@@ -159,14 +159,14 @@ final class DnsZone {
 
     private List<CatalogEntry> entries(String service, String site) {
         ServiceName name = ServiceName.parse(nameIn(service, site));
-        List<CatalogEntry> found = node.route(name.toString()).entries();
+        List<CatalogEntry> found = node.select(name.toString()).entries();
         Catalog catalog = node.catalog();
         boolean isFormerHome =
                 found.isEmpty()
                         && catalog.home().isEmpty()
                         && datacenters.home().isPresent()
                         && datacenters.home().equals(name.site());
-        return isFormerHome ? here.route(catalog, name.service()).entries() : found;
+        return isFormerHome ? here.select(catalog, name.service()).entries() : found;
     }
 
     private boolean isEndOfService(String end) {

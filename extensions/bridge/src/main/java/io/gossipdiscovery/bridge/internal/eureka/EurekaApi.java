@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.eureka;
 
-import io.gossipdiscovery.bridge.internal.access.Party;
 import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
+import io.gossipdiscovery.bridge.internal.access.Tenant;
 import io.gossipdiscovery.bridge.internal.access.TokenChange;
 import io.gossipdiscovery.bridge.internal.consul.ConsulTags;
 import io.gossipdiscovery.bridge.internal.http.AccessCheck;
@@ -109,11 +109,12 @@ public final class EurekaApi implements RequestHandler {
 
     private void tick() {
         registry.tick(System.nanoTime());
-        node.held()
+        node.externalInstances()
                 .announce(
                         ProblemKind.BRIDGE_SELF_PRESERVATION,
                         Optional.of(PRESERVING).filter(any -> registry.isPreserving()));
-        node.held().announce(ProblemKind.BRIDGE_FULL, registry.fullParty().map(FULL::formatted));
+        node.externalInstances()
+                .announce(ProblemKind.BRIDGE_FULL, registry.fullTenant().map(FULL::formatted));
         responses.refresh();
     }
 
@@ -126,9 +127,9 @@ public final class EurekaApi implements RequestHandler {
                 registry.revoke(
                         (it, credential) ->
                                 change.revokes(
-                                        InstanceQuota.partyOf(it),
+                                        InstanceQuota.tenantOf(it),
                                         credential,
-                                        party -> mayHave(party, it)));
+                                        tenant -> mayHave(tenant, it)));
         if (count > 0) {
             log.info(
                     "The bridge has removed {} instances that the token file no longer permits",
@@ -136,9 +137,9 @@ public final class EurekaApi implements RequestHandler {
         }
     }
 
-    private static boolean mayHave(Party party, Instance instance) {
-        return party.mayRegister().matches(instance.service())
-                && (party.maySetTags() || ConsulTags.of(instance).isEmpty());
+    private static boolean mayHave(Tenant tenant, Instance instance) {
+        return tenant.mayRegister().matches(instance.service())
+                && (tenant.maySetTags() || ConsulTags.of(instance).isEmpty());
     }
 
     @Override
@@ -149,7 +150,7 @@ public final class EurekaApi implements RequestHandler {
                 && path.get(path.size() - 2).equals("apps")) {
             context.counters().add(Count.EUREKA_REFUSED);
             refusals.refused(
-                    request.party().name(),
+                    request.tenant().name(),
                     NameSanitizer.service(path.get(path.size() - 1)),
                     refusal,
                     System.nanoTime());
@@ -233,12 +234,12 @@ public final class EurekaApi implements RequestHandler {
             throw unknownPath();
         }
         String service = NameSanitizer.service(path.get(1));
-        if (!request.party().mayRegister().matches(service)) {
+        if (!request.tenant().mayRegister().matches(service)) {
             throw new HttpStatusException(
                     403, "This token may not register or change this application.");
         }
 
-        if (ReservedSiteNames.hasSite(node.catalog(), service)) {
+        if (SiteNameValidator.hasSite(node.catalog(), service)) {
             throw new HttpStatusException(
                     403,
                     "This name ends in the name of a site. Use the plain name, at a bridge of that site.");
@@ -270,8 +271,8 @@ public final class EurekaApi implements RequestHandler {
                 type.contains("json")
                         ? RegistrationReader.read(request.body())
                         : RegistrationReader.readXml(request.body());
-        return RegistrationReader.withMetadata(sent, Map.of(), request.party().maySetTags())
-                .with(EurekaField.OWNER, request.party().name());
+        return RegistrationReader.withMetadata(sent, Map.of(), request.tenant().maySetTags())
+                .with(EurekaField.OWNER, request.tenant().name());
     }
 
     private Response register(Request request, String service) {
@@ -280,11 +281,11 @@ public final class EurekaApi implements RequestHandler {
             throw new HttpStatusException(
                     400, "The URL names another application than 'app' in the body.");
         }
-        if (!registration.vips().stream().allMatch(request.party().mayRegister()::matches)) {
+        if (!registration.vips().stream().allMatch(request.tenant().mayRegister()::matches)) {
             throw new HttpStatusException(403, "This token may not register this VIP address.");
         }
-        ReservedSiteNames.check(node.catalog(), registration);
-        registry.register(registration, request.party().credential());
+        SiteNameValidator.check(node.catalog(), registration);
+        registry.register(registration, request.tenant().credential());
         doubleRegistrations.check(registration);
         return Response.empty(204);
     }
@@ -298,15 +299,15 @@ public final class EurekaApi implements RequestHandler {
                 registry.renew(
                         key,
                         dirty == null ? 0 : Long.parseLong("0" + dirty),
-                        request.party().credential());
+                        request.tenant().credential());
         if (renewed == null) {
             return notFound();
         }
-        String party = request.party().name();
-        if (Party.isToken(party) && !party.equals(renewed.get(EurekaField.OWNER))) {
+        String tenant = request.tenant().name();
+        if (Tenant.isToken(tenant) && !tenant.equals(renewed.get(EurekaField.OWNER))) {
             // The client now uses a different token. Record the new owner, so that revoking the old
             // token does not remove the registration.
-            registry.change(renewed.with(EurekaField.OWNER, party));
+            registry.change(renewed.with(EurekaField.OWNER, tenant));
         }
         return OK;
     }
@@ -333,7 +334,7 @@ public final class EurekaApi implements RequestHandler {
         if (known == null) {
             return notRegistered(key);
         }
-        // If the instance also runs a gossip node, it announces its status through gossip. In that
+        // If the instance also runs a gossip node, it publishes its status through gossip. In that
         // case, only the instance's own Eureka client may change the status here, because the
         // instance then updates its gossip status too. That client is recognized by the
         // lastDirtyTimestamp parameter, which other callers do not send.
@@ -365,9 +366,9 @@ public final class EurekaApi implements RequestHandler {
         // Never store the token as metadata, where every client could read it.
         more.remove("token");
         EurekaRegistration changed =
-                RegistrationReader.withMetadata(known, more, request.party().maySetTags());
+                RegistrationReader.withMetadata(known, more, request.tenant().maySetTags());
         registry.requireRoom(changed);
-        registry.change(ReservedSiteNames.check(node.catalog(), changed));
+        registry.change(SiteNameValidator.check(node.catalog(), changed));
         return OK;
     }
 

@@ -14,7 +14,7 @@ import io.gossipdiscovery.bridge.internal.runtime.ServiceAliases;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.internal.catalog.RecentLookups;
 import io.gossipdiscovery.internal.catalog.Router;
@@ -148,7 +148,7 @@ final class EurekaResponseCache {
                 () ->
                         select(
                                 format,
-                                ReservedSiteNames.hasSite(catalog, vip)
+                                SiteNameValidator.hasSite(catalog, vip)
                                         ? List.of(vip)
                                         : catalog.services(),
                                 hasVip));
@@ -264,10 +264,11 @@ final class EurekaResponseCache {
      */
     private List<Listed> listed(Catalog from, String service) {
         remember(from);
-        Route route = router.route(from, service.toLowerCase(Locale.ROOT));
+        Selection selection = router.select(from, service.toLowerCase(Locale.ROOT));
         List<Listed> all = new ArrayList<>();
-        route.entries().forEach(it -> all.add(new Listed(service, it, InstanceStatus.UP)));
-        route.leftOut()
+        selection.entries().forEach(it -> all.add(new Listed(service, it, InstanceStatus.UP)));
+        selection
+                .leftOut()
                 .forEach(
                         (entry, reason) -> {
                             if (entry.isUp() && staysUp(entry, reason)) {
@@ -283,15 +284,15 @@ final class EurekaResponseCache {
     }
 
     /**
-     * Returns whether Eureka's clients may call an instance that is not on the route. The client of
-     * a lost bridge is unconfirmed only until this one has taken it over, but callers would keep it
-     * as DOWN until their next fetch.
+     * Returns whether Eureka's clients may call an instance that is not in the selection. The
+     * client of a lost bridge is unconfirmed only until this one has taken it over, but callers
+     * would keep it as DOWN until their next fetch.
      */
     private static boolean staysUp(CatalogEntry entry, InstanceState reason) {
         if (reason == InstanceState.UNCONFIRMED) {
             return EurekaRegistration.isMarked(entry);
         }
-        return entry.isHeld() ? reason == InstanceState.NO_PORT : entry.isAnswering();
+        return entry.isExternal() ? reason == InstanceState.NO_PORT : entry.isAnswering();
     }
 
     private static InstanceStatus notUp(InstanceStatus status) {
@@ -352,7 +353,7 @@ final class EurekaResponseCache {
         Instance instance = entry.instance();
         List<InetAddress> known =
                 names.get(
-                        instance.host(), () -> InstanceQuota.partyOf(instance), System.nanoTime());
+                        instance.host(), () -> InstanceQuota.tenantOf(instance), System.nanoTime());
         return known.isEmpty()
                 ? it
                 : it.with(EurekaField.IP, NetUtil.toAddressString(known.get(0)));

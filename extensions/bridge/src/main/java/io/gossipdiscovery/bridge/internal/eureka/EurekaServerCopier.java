@@ -106,7 +106,7 @@ final class EurekaServerCopier {
         Map<Instance.Key, Instance> copied = new HashMap<>();
         for (Instance instance : copy.instances()) {
             Optional<String> problem =
-                    ReservedSiteNames.problem(
+                    SiteNameValidator.problem(
                             context.node().catalog(), EurekaRegistration.unpack(instance));
             if (problem.isPresent()) {
                 copy.problems().add(instance.service() + ": " + problem.get());
@@ -161,7 +161,7 @@ final class EurekaServerCopier {
         Set<Instance.Key> listed = new HashSet<>();
         ClusterRegistrations.clients(context.node().catalog())
                 .forEach(it -> listed.add(it.instance().key()));
-        if (context.node().held().all().stream()
+        if (context.node().externalInstances().all().stream()
                 .map(Instance::key)
                 .allMatch(key -> listed.contains(key) || !before.containsKey(key))) {
             readiness.copied();

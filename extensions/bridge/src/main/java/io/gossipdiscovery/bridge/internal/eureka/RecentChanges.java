@@ -76,7 +76,7 @@ final class RecentChanges {
                     Instance instance = last.listed.entry.instance();
                     deleted.put(key, new Change(last.listed, Action.DELETED, nowNanos));
                     deletions.put(
-                            InstanceQuota.partyOf(instance),
+                            InstanceQuota.tenantOf(instance),
                             key,
                             Math.round(InstanceQuota.sizeOf(instance)));
                 });

@@ -32,13 +32,14 @@ final class RefusalLog {
      */
     private final RateLimit lines = new RateLimit(1.0 / 60, 100);
 
-    void refused(String party, String service, HttpStatusException refusal, long nowNanos) {
-        if (!lines.isExceeded(party, nowNanos) && logged.put(party + " " + service, true) == null) {
-            lines.spend(party, 1, nowNanos);
+    void refused(String tenant, String service, HttpStatusException refusal, long nowNanos) {
+        if (!lines.isExceeded(tenant, nowNanos)
+                && logged.put(tenant + " " + service, true) == null) {
+            lines.spend(tenant, 1, nowNanos);
             log.warn(
                     "The bridge has refused a registration of {} by {}. {} Further refusals of this application are only counted.",
                     service,
-                    party,
+                    tenant,
                     TextSanitizer.escape(String.valueOf(refusal.getMessage())));
         }
     }

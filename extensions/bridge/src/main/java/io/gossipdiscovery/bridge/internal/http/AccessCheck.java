@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.http;
 
-import io.gossipdiscovery.bridge.internal.access.Party;
+import io.gossipdiscovery.bridge.internal.access.Tenant;
 import io.gossipdiscovery.bridge.internal.access.Tokens;
 import io.gossipdiscovery.bridge.internal.runtime.RateLimit;
 import io.gossipdiscovery.internal.common.LruMap;
@@ -66,14 +66,14 @@ public final class AccessCheck {
     /**
      * Authenticates a request and returns the sender's identity. Must be called on the event loop.
      *
-     * <p>Returns {@link Party#STRANGER} (unauthenticated) for health checks and for polls from
+     * <p>Returns {@link Tenant#STRANGER} (unauthenticated) for health checks and for polls from
      * other sites. A poll is authenticated later, when its body is decrypted.
      *
      * @throws HttpStatusException if the client is not allowed to use the port
      */
-    public Party admit(Request request, long nowNanos) {
+    public Tenant admit(Request request, long nowNanos) {
         if (request.isHealthCheck()) {
-            return Party.STRANGER;
+            return Tenant.STRANGER;
         }
         // Reject requests from web pages. Browsers send an Origin header with every request that is
         // not GET or HEAD.
@@ -90,11 +90,11 @@ public final class AccessCheck {
         }
         String address = Request.addressOf(request.connection());
         if (tokens == null) {
-            return this == KEY_IN_BODY ? Party.STRANGER : Party.unrestricted(address);
+            return this == KEY_IN_BODY ? Tenant.STRANGER : Tenant.unrestricted(address);
         }
         String token = token(request);
-        Party party = tokens.find(token);
-        if (party == null) {
+        Tenant tenant = tokens.find(token);
+        if (tenant == null) {
             guesses.spend(
                     address,
                     token.isEmpty() || guesses.isExceeded(address, nowNanos) ? 0 : 1,
@@ -104,9 +104,9 @@ public final class AccessCheck {
                     "Send a token of the bridge's token file: as the password in the URL, as X-Consul-Token or as Bearer.");
         }
         if (Tokens.isWeak(token)) {
-            knownClients.put(List.of(address, party.credential()), true);
+            knownClients.put(List.of(address, tenant.credential()), true);
         }
-        return party;
+        return tenant;
     }
 
     /**
@@ -123,10 +123,10 @@ public final class AccessCheck {
         if (tokens == null || token.isEmpty() || !guesses.isExceeded(address, nowNanos)) {
             return false;
         }
-        Party party = tokens.find(token);
-        return party == null
+        Tenant tenant = tokens.find(token);
+        return tenant == null
                 || Tokens.isWeak(token)
-                        && !knownClients.containsKey(List.of(address, party.credential()));
+                        && !knownClients.containsKey(List.of(address, tenant.credential()));
     }
 
     /**
@@ -135,7 +135,7 @@ public final class AccessCheck {
      */
     public boolean mayAnyoneRegister(List<String> names) {
         return tokens == null
-                || tokens.parties().stream()
+                || tokens.tenants().stream()
                         .anyMatch(it -> names.stream().allMatch(it.mayRegister()::matches));
     }
 

@@ -81,7 +81,7 @@ public final class ConnectionQuotas {
      * A response body that is waiting to be sent. Bodies are compared by identity, so a cached body
      * is counted once even if a client fetches it on several connections.
      */
-    private record Unsent(String party, Object body) {}
+    private record Unsent(String tenant, Object body) {}
 
     public ConnectionQuotas(Limits limits) {
         this.limits = limits;
@@ -99,11 +99,11 @@ public final class ConnectionQuotas {
      * Counts a response body against the limit on unsent bytes, until the returned subscription is
      * closed.
      */
-    Subscription answerWaits(String party, HttpConnection connection, byte[] body) {
-        Unsent unsent = new Unsent(party, body);
+    Subscription answerWaits(String tenant, HttpConnection connection, byte[] body) {
+        Unsent unsent = new Unsent(tenant, body);
         Set<HttpConnection> all = readers.computeIfAbsent(unsent, any -> new HashSet<>());
         all.add(connection);
-        unsentBytes.put(party, unsent, body.length);
+        unsentBytes.put(tenant, unsent, body.length);
         return () -> {
             if (all.remove(connection) && all.isEmpty()) {
                 readers.remove(unsent);

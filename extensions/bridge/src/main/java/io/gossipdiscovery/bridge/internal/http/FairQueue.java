@@ -31,11 +31,11 @@ final class FairQueue {
      * The number of idle clients whose used processing time is remembered. At the limit, the least
      * recently active one is forgotten.
      */
-    private static final int MAX_IDLE_PARTIES = 1024;
+    private static final int MAX_IDLE_TENANTS = 1024;
 
     private final LongSupplier clock;
     private final Map<String, Backlog> waiting = new LinkedHashMap<>();
-    private final Map<String, Backlog> recent = new LruMap<>(MAX_IDLE_PARTIES);
+    private final Map<String, Backlog> recent = new LruMap<>(MAX_IDLE_TENANTS);
 
     /**
      * The minimum for a client's total processing time, applied when the client submits a task. The
@@ -57,21 +57,21 @@ final class FairQueue {
     }
 
     /** Queues a task. Closing the result removes the task, unless it has already run. */
-    Subscription submit(String party, Runnable task, ScheduledExecutorService loop) {
+    Subscription submit(String tenant, Runnable task, ScheduledExecutorService loop) {
         Backlog backlog =
                 waiting.computeIfAbsent(
-                        party, it -> recent.computeIfAbsent(it, any -> new Backlog()));
+                        tenant, it -> recent.computeIfAbsent(it, any -> new Backlog()));
         backlog.usedNanos = Math.max(backlog.usedNanos, floorNanos);
         backlog.tasks.add(task);
         if (nextSlice == null || nextSlice.isDone()) {
             scheduleSlice(loop);
         }
-        return () -> remove(party, backlog, task);
+        return () -> remove(tenant, backlog, task);
     }
 
-    private void remove(String party, Backlog backlog, Runnable task) {
+    private void remove(String tenant, Backlog backlog, Runnable task) {
         if (backlog.tasks.remove(task) && backlog.tasks.isEmpty()) {
-            waiting.remove(party);
+            waiting.remove(tenant);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.http;
 
-import io.gossipdiscovery.bridge.internal.access.Party;
+import io.gossipdiscovery.bridge.internal.access.Tenant;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
 import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
@@ -97,10 +97,10 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     private @Nullable Future<Response> answer;
 
     /**
-     * The {@link Party#name} of the client that sent the latest request, or null while the client
+     * The {@link Tenant#name} of the client that sent the latest request, or null while the client
      * is not authenticated.
      */
-    private @Nullable String party;
+    private @Nullable String tenant;
 
     /**
      * Maps each task that this connection has in the {@link FairQueue} to the handle that cancels
@@ -176,7 +176,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
      * Unauthenticated clients are named after their IP address.
      */
     private String account() {
-        return party != null ? party : "stranger " + Request.addressOf(channel);
+        return tenant != null ? tenant : "stranger " + Request.addressOf(channel);
     }
 
     /**
@@ -184,7 +184,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
      * used connection. A null name stands for an unauthenticated client.
      */
     private void attributeTo(@Nullable String name) {
-        party = name;
+        tenant = name;
         connections.closed(this);
         if (name == null) {
             connections.strangers.put(account(), this, 1);
@@ -315,8 +315,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     private void answer(Request complete, byte[] bytes) {
         boolean isKept = HttpUtil.isKeepAlive(complete.head());
         try {
-            Party client = accessCheck.admit(complete, System.nanoTime());
-            if (client != Party.STRANGER) {
+            Tenant client = accessCheck.admit(complete, System.nanoTime());
+            if (client != Tenant.STRANGER) {
                 attributeTo(client.name());
             }
             enqueue(() -> handle(complete.with(bytes, client, this::enqueue), isKept));
@@ -331,7 +331,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
         CompletableFuture<Response> response;
         try {
             response = handler.handle(admitted);
-            admitted.identifiedParty().ifPresent(this::attributeTo);
+            admitted.identifiedTenant().ifPresent(this::attributeTo);
         } catch (RuntimeException e) {
             response = CompletableFuture.failedFuture(e);
         }

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.http;
 
-import io.gossipdiscovery.bridge.internal.access.Party;
+import io.gossipdiscovery.bridge.internal.access.Tenant;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  *
  * @param path the decoded segments of the path, without empty ones
  * @param query the decoded parameters. Never log them, because they may contain a token
- * @param party the client's identity and permissions
+ * @param tenant the client's identity and permissions
  * @param executor runs further work for this request on the event loop. That work counts towards
  *     the client's share of the server's processing time
  * @param connection the channel on which the request arrived
@@ -33,12 +33,12 @@ public record Request(
         List<String> path,
         Map<String, List<String>> query,
         byte[] body,
-        Party party,
+        Tenant tenant,
         Executor executor,
         Channel connection) {
 
     private static final AttributeKey<String> IDENTIFIED =
-            AttributeKey.valueOf(Request.class, "party");
+            AttributeKey.valueOf(Request.class, "tenant");
 
     private static final Pattern HEALTH_PATH =
             Pattern.compile("(actuator/)?health(/liveness|/readiness)?");
@@ -80,7 +80,7 @@ public record Request(
                     path,
                     uri.parameters(),
                     new byte[0],
-                    Party.STRANGER,
+                    Tenant.STRANGER,
                     Runnable::run,
                     connection);
         } catch (IllegalArgumentException e) {
@@ -88,8 +88,8 @@ public record Request(
         }
     }
 
-    public Request with(byte[] body, Party party, Executor executor) {
-        return new Request(head, path, query, body, party, executor, connection);
+    public Request with(byte[] body, Tenant tenant, Executor executor) {
+        return new Request(head, path, query, body, tenant, executor, connection);
     }
 
     /** Returns the IP address of a connection's client. */
@@ -103,11 +103,11 @@ public record Request(
      * Tells the server which client this connection belongs to. It is called by handlers that
      * authenticate the client from the request body.
      */
-    public void identifyParty(String name) {
+    public void identifyTenant(String name) {
         connection.attr(IDENTIFIED).set(name);
     }
 
-    Optional<String> identifiedParty() {
+    Optional<String> identifiedTenant() {
         return Optional.ofNullable(connection.attr(IDENTIFIED).getAndSet(null));
     }
 

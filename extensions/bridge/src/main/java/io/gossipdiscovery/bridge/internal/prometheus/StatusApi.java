@@ -95,7 +95,7 @@ public record StatusApi(
         out.add("bridge_capacity", InstanceQuota.TOTAL);
         new InstanceQuota()
                 .usage(ClusterRegistrations.withClients(ClusterNode.of(node)))
-                .forEach((party, used) -> out.add("bridge_capacity_used", used, "party", party));
+                .forEach((tenant, used) -> out.add("bridge_capacity_used", used, "tenant", tenant));
         out.add("encryption", isUnprotected() ? 1 : 0, "status", "unprotected");
         out.add("isolated", node.diagnostics().isIsolated() ? 1 : 0);
         for (ProblemKind kind : ProblemKind.values()) {

@@ -38,8 +38,8 @@ public final class ReadinessTracker {
     private static final byte[] NO = {0};
 
     /**
-     * The initial delay before this bridge sends the readiness {@link #QUESTION} to the other
-     * bridges. The delay doubles with each attempt, up to {@link #MAX_WAIT_MILLIS}.
+     * The initial delay before this bridge sends the readiness {@link #QUERY} to the other bridges.
+     * The delay doubles with each attempt, up to {@link #MAX_WAIT_MILLIS}.
      */
     private static final long MIN_WAIT_MILLIS = 50;
 
@@ -99,20 +99,20 @@ public final class ReadinessTracker {
 
     /**
      * Starts asking other bridges whether they have the same Eureka registrations as this bridge.
-     * The question is repeated until this bridge is ready. Also registers the handler that answers
-     * this question when other bridges ask it.
+     * The query is repeated until this bridge is ready. Also registers the handler that answers
+     * this query when other bridges ask it.
      */
     public Subscription compareWithOtherBridges() {
         askLater(MIN_WAIT_MILLIS);
         return node.messaging()
-                .answer(QUESTION, hash -> isReady() && Arrays.equals(hash, hash()) ? YES : NO);
+                .respond(QUESTION, hash -> isReady() && Arrays.equals(hash, hash()) ? YES : NO);
     }
 
     private void askLater(long millis) {
-        context.loop().schedule(() -> ask(millis), millis, TimeUnit.MILLISECONDS);
+        context.loop().schedule(() -> query(millis), millis, TimeUnit.MILLISECONDS);
     }
 
-    private void ask(long waitedMillis) {
+    private void query(long waitedMillis) {
         if (isReady()) {
             log.info("The bridge is ready, and lists the services");
         } else if (node.diagnostics().joinStatus().isJoining()) {
@@ -121,7 +121,7 @@ public final class ReadinessTracker {
             askLater(Math.min(MAX_WAIT_MILLIS, 2 * waitedMillis));
             try {
                 node.messaging()
-                        .ask(
+                        .query(
                                 QUESTION,
                                 hash(),
                                 member -> !member.id().equals(node.self()),

@@ -3,7 +3,7 @@ package io.gossipdiscovery.bridge.internal.registry;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
@@ -34,9 +34,10 @@ public final class ClusterRegistrations {
     private final Map<Instance.Key, CatalogEntry> index = new LinkedHashMap<>();
 
     /**
-     * The entries that this bridge has withdrawn, but that its catalog shows for a moment longer.
+     * The entries that this bridge has deregistered, but that its catalog shows for a moment
+     * longer.
      */
-    private final Set<CatalogEntry> withdrawn = new HashSet<>();
+    private final Set<CatalogEntry> deregistered = new HashSet<>();
 
     private final Set<NodeId> bridges = new HashSet<>();
 
@@ -53,18 +54,18 @@ public final class ClusterRegistrations {
     }
 
     /**
-     * Returns the instances that count against this node's quota: those that it announces for other
+     * Returns the instances that count against this node's quota: those that it registers for other
      * processes, and the Eureka clients of other bridges. The latter count because this node takes
      * them over if their bridge stops.
      */
     public static Collection<Instance> withClients(ClusterNode node) {
         Map<Instance.Key, Instance> all = new HashMap<>();
         for (CatalogEntry entry : clients(node.catalog())) {
-            if (entry.isAnnounced() && !entry.node().equals(node.self())) {
+            if (entry.isRegistered() && !entry.node().equals(node.self())) {
                 all.put(entry.instance().key(), entry.instance());
             }
         }
-        node.held().all().forEach(it -> all.put(it.key(), it));
+        node.externalInstances().all().forEach(it -> all.put(it.key(), it));
         return all.values();
     }
 
@@ -76,16 +77,16 @@ public final class ClusterRegistrations {
         return catalog.all(key.service()).stream()
                 .anyMatch(
                         it ->
-                                (it.isAnnounced() || it.isHeld())
+                                (it.isRegistered() || it.isExternal())
                                         && it.instance().id().equals(key.id())
                                         && !EurekaRegistration.isMarked(it));
     }
 
     /**
-     * Returns the instance with this key if another bridge announces it for a Eureka client, or
-     * null otherwise.
+     * Returns the instance with this key if another bridge has registered it for a Eureka client,
+     * or null otherwise.
      */
-    @Nullable Instance heldByOthers(Instance.Key key) {
+    @Nullable Instance registeredByOthers(Instance.Key key) {
         return client(key)
                 .filter(it -> !it.node().equals(node.self()))
                 .map(CatalogEntry::instance)
@@ -101,9 +102,9 @@ public final class ClusterRegistrations {
     }
 
     /** Removes an instance from the catalogs of all nodes. */
-    void withdraw(Instance.Key key) {
-        node.held().withdraw(key);
-        Optional.ofNullable(index().remove(key)).ifPresent(withdrawn::add);
+    void deregister(Instance.Key key) {
+        node.externalInstances().deregister(key);
+        Optional.ofNullable(index().remove(key)).ifPresent(deregistered::add);
     }
 
     private Map<Instance.Key, CatalogEntry> index() {
@@ -112,8 +113,8 @@ public final class ClusterRegistrations {
             indexed = catalog;
             index.clear();
             clients(catalog).forEach(it -> index.put(it.instance().key(), it));
-            withdrawn.removeIf(it -> !it.equals(index.get(it.instance().key())));
-            withdrawn.forEach(it -> index.remove(it.instance().key()));
+            deregistered.removeIf(it -> !it.equals(index.get(it.instance().key())));
+            deregistered.forEach(it -> index.remove(it.instance().key()));
         }
         return index;
     }
@@ -143,7 +144,7 @@ public final class ClusterRegistrations {
     }
 
     private static boolean isOverdue(CatalogEntry client) {
-        return client.hold().orElseThrow().holding() == Holding.OVERDUE;
+        return client.external().orElseThrow().state() == ExternalState.OVERDUE;
     }
 
     private static String addressOf(CatalogEntry client) {
@@ -161,14 +162,14 @@ public final class ClusterRegistrations {
     }
 
     private static boolean hasClients(Member member) {
-        return member.held().stream()
+        return member.externalInstances().stream()
                 .anyMatch(it -> it.instance().metadata().containsKey(EurekaRegistration.MARK));
     }
 
     /** Returns whether a Eureka client is renewing its lease on time at another bridge. */
     boolean isRenewedElsewhere(Instance.Key key) {
         return client(key)
-                .filter(it -> !it.node().equals(node.self()) && it.isAnnounced() && !isOverdue(it))
+                .filter(it -> !it.node().equals(node.self()) && it.isRegistered() && !isOverdue(it))
                 .isPresent();
     }
 }

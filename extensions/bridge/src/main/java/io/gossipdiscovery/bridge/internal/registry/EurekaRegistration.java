@@ -3,7 +3,7 @@ package io.gossipdiscovery.bridge.internal.registry;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 
@@ -38,7 +38,7 @@ public record EurekaRegistration(Instance instance, Map<EurekaField, String> fie
     /** Returns whether a client has registered the instance through Eureka's API, in this site. */
     public static boolean isMarked(CatalogEntry entry) {
         return entry.site().isEmpty()
-                && entry.hold().filter(hold -> hold.holding() != Holding.BESIDE).isPresent()
+                && entry.external().filter(it -> it.state() != ExternalState.BESIDE).isPresent()
                 && entry.instance().metadata().containsKey(MARK);
     }
 

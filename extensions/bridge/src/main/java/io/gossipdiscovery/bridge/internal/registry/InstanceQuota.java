@@ -2,8 +2,8 @@ package io.gossipdiscovery.bridge.internal.registry;
 
 import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.internal.common.Limits;
-import io.gossipdiscovery.model.HeldInstance;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalInstance;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 
 import java.util.Collection;
@@ -14,20 +14,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Limits how many instances a node announces on behalf of each party. A party is an access token, a
- * client address or a link to another site. Not thread-safe.
+ * Limits how many instances a node registers on behalf of each tenant. A tenant is an access token,
+ * a client address or a link to another site. Not thread-safe.
  *
- * <p>Each party may use 80 % of the capacity that the other parties are not using. For example, a
- * party that is alone may use 2,048 of the node's 2,560 slots. This leaves room for a new party
+ * <p>Each tenant may use 80 % of the capacity that the other tenants are not using. For example, a
+ * tenant that is alone may use 2,048 of the node's 2,560 slots. This leaves room for a new tenant
  * without evicting any instance. Network switches share their buffers in the same way (Choudhury
  * and Hahne, 1998).
  */
 public final class InstanceQuota {
 
     /**
-     * The number of normal-sized instances that a node can announce on behalf of other processes.
+     * The number of normal-sized instances that a node can register on behalf of other processes.
      */
-    public static final int TOTAL = Limits.HELD_INSTANCES;
+    public static final int TOTAL = Limits.EXTERNAL_INSTANCES;
 
     private static final double SHARE = 0.8;
 
@@ -35,11 +35,11 @@ public final class InstanceQuota {
      * The encoded size in bytes up to which an instance counts as one unit of the quota. A larger
      * instance counts proportionally more.
      */
-    private static final double ORDINARY_BYTES = (double) Limits.FULL_HELD_BYTES / TOTAL;
+    private static final double ORDINARY_BYTES = (double) Limits.FULL_EXTERNAL_BYTES / TOTAL;
 
     private static final double ORDINARY_ENTRIES = 20;
 
-    private record Use(String party, double size) {}
+    private record Use(String tenant, double size) {}
 
     /**
      * The owner and size of each instance in the last call to {@link #usage}. They are cached
@@ -55,7 +55,9 @@ public final class InstanceQuota {
     public static double sizeOf(Instance instance) {
         double size =
                 Math.max(
-                        RecordCodec.size(new HeldInstance(instance, Holding.ELSEWHERE, 1, false))
+                        RecordCodec.size(
+                                        new ExternalInstance(
+                                                instance, ExternalState.ELSEWHERE, 1, false))
                                 / ORDINARY_BYTES,
                         instance.metadata().size() / ORDINARY_ENTRIES);
         // Sizes are multiples of 1/64, so that adding and subtracting them causes no rounding
@@ -78,8 +80,8 @@ public final class InstanceQuota {
      * Returns the remaining quota of a client or site link, given everyone's {@link #usage}. The
      * result may be negative.
      */
-    static double roomOf(String party, Map<String, Double> usage) {
-        return room(usage.getOrDefault(party, 0.0), free(usage));
+    static double roomOf(String tenant, Map<String, Double> usage) {
+        return room(usage.getOrDefault(tenant, 0.0), free(usage));
     }
 
     private static double room(double own, double free) {
@@ -91,7 +93,7 @@ public final class InstanceQuota {
     }
 
     /**
-     * Returns how much quota the instances use, summed for each {@linkplain #partyOf owner}. The
+     * Returns how much quota the instances use, summed for each {@linkplain #tenantOf owner}. The
      * owner of an instance is the client that registered it or the site link that imported it.
      */
     public Map<String, Double> usage(Collection<Instance> instances) {
@@ -99,9 +101,9 @@ public final class InstanceQuota {
         measured = new IdentityHashMap<>(instances.size());
         Map<String, Double> usage = new HashMap<>();
         for (Instance instance : instances) {
-            Use use = earlier.computeIfAbsent(instance, it -> new Use(partyOf(it), sizeOf(it)));
+            Use use = earlier.computeIfAbsent(instance, it -> new Use(tenantOf(it), sizeOf(it)));
             measured.put(instance, use);
-            usage.merge(use.party, use.size, Double::sum);
+            usage.merge(use.tenant, use.size, Double::sum);
         }
         return usage;
     }
@@ -112,14 +114,14 @@ public final class InstanceQuota {
      * quotas for imports from other sites are not checked here, because they are reported
      * separately.
      */
-    Optional<String> fullParty(Collection<Instance> instances) {
+    Optional<String> fullTenant(Collection<Instance> instances) {
         Map<String, Double> usage = usage(instances);
         double free = free(usage);
         return measured.entrySet().stream()
                 .filter(it -> it.getKey().site().isEmpty())
                 .map(Map.Entry::getValue)
-                .filter(it -> it.size > room(usage.getOrDefault(it.party, 0.0), free))
-                .map(Use::party)
+                .filter(it -> it.size > room(usage.getOrDefault(it.tenant, 0.0), free))
+                .map(Use::tenant)
                 .min(Comparator.naturalOrder());
     }
 
@@ -127,9 +129,9 @@ public final class InstanceQuota {
      * Returns the name of the owner whose quota an instance counts against: the site link that
      * imported it, or the client that registered it.
      */
-    public static String partyOf(Instance held) {
-        return held.site()
+    public static String tenantOf(Instance external) {
+        return external.site()
                 .map(site -> "link-" + site)
-                .orElseGet(() -> EurekaRegistration.ownerOf(held));
+                .orElseGet(() -> EurekaRegistration.ownerOf(external));
     }
 }

@@ -23,18 +23,18 @@ final class MemberClients {
     }
 
     /**
-     * Returns the instance that a Eureka client announces as a member. The two have the same id,
+     * Returns the instance that a Eureka client registers as a member. The two have the same id,
      * the same host and port, or the same {@link #GOSSIP_ID}.
      */
     Optional<Instance> memberInstanceOf(Instance client) {
         List<CatalogEntry> all = node.catalog().all(client.service());
-        // The catalog lists the members' own instances before the held ones.
-        if (all.isEmpty() || all.get(0).isHeld() || !all.get(0).isAnnounced()) {
+        // The catalog lists the members' own instances before the external ones.
+        if (all.isEmpty() || all.get(0).isExternal() || !all.get(0).isRegistered()) {
             return Optional.empty();
         }
         String ip = EurekaRegistration.unpack(client).get(EurekaField.IP);
         return all.stream()
-                .takeWhile(it -> !it.isHeld() && it.isAnnounced())
+                .takeWhile(it -> !it.isExternal() && it.isRegistered())
                 .map(CatalogEntry::instance)
                 .filter(
                         own ->
@@ -47,7 +47,7 @@ final class MemberClients {
     /** Returns whether a Eureka client was a member that has recently left. */
     boolean wasMember(Instance client) {
         return client.metadata().containsKey(GOSSIP_ID)
-                && node.endedInstances().stream()
+                && node.terminatedInstances().stream()
                         .filter(ended -> !ended.metadata().containsKey(EurekaRegistration.MARK))
                         .anyMatch(ended -> shareGossipId(client, ended));
     }

@@ -9,7 +9,7 @@ import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.catalog.records.InstanceHostValidator;
 import io.gossipdiscovery.internal.common.BackgroundLog;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 
 import org.jspecify.annotations.Nullable;
@@ -26,13 +26,13 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
- * Manages the {@linkplain Lease leases} of the Eureka clients at one bridge, and announces their
- * instances to the cluster. It has no clock, does no I/O and is not thread-safe.
+ * Manages the {@linkplain Lease leases} of the Eureka clients at one bridge, and registers their
+ * instances with the cluster. It has no clock, does no I/O and is not thread-safe.
  *
- * <p>Heartbeats are not replicated. Instead, each bridge that hears from a client holds a copy of
- * its instance, and releases that copy when its own lease expires. The instance is therefore listed
- * until the last lease has expired. A change or a cancellation at one bridge ends the copies of the
- * others.
+ * <p>Heartbeats are not replicated. Instead, each bridge that hears from a client registers a copy
+ * of its instance, and releases that copy when its own lease expires. The instance is therefore
+ * listed until the last lease has expired. A change or a cancellation at one bridge ends the copies
+ * of the others.
  *
  * <p>If the node is stopping or has no room for more instances, an attempted change fails with an
  * {@link HttpStatusException} and has no effect.
@@ -131,7 +131,7 @@ public final class Registry {
      * Removes an instance from all nodes, which may still list one that this bridge does not know.
      */
     public void cancel(Instance.Key key) {
-        cluster.withdraw(key);
+        cluster.deregister(key);
         leases.remove(key);
     }
 
@@ -223,17 +223,17 @@ public final class Registry {
     }
 
     /**
-     * Returns the name of a party whose quota has no room for another instance as large as its
+     * Returns the name of a tenant whose quota has no room for another instance as large as its
      * largest one.
      */
-    public Optional<String> fullParty() {
-        return quota.fullParty(counted());
+    public Optional<String> fullTenant() {
+        return quota.fullTenant(counted());
     }
 
-    /** Throws a {@link HttpStatusException} if a registration would exceed its party's quota. */
+    /** Throws a {@link HttpStatusException} if a registration would exceed its tenant's quota. */
     public void requireRoom(EurekaRegistration registration) {
         Instance next = registration.pack();
-        String party = InstanceQuota.partyOf(next);
+        String tenant = InstanceQuota.tenantOf(next);
         Collection<Instance> all = counted();
         double addedSize =
                 InstanceQuota.sizeOf(next)
@@ -241,8 +241,8 @@ public final class Registry {
                                 .filter(it -> it.key().equals(next.key()))
                                 .mapToDouble(InstanceQuota::sizeOf)
                                 .sum();
-        if (addedSize > 0 && addedSize > InstanceQuota.roomOf(party, quota.usage(all))) {
-            throw full(party + " has used up its share of the capacity");
+        if (addedSize > 0 && addedSize > InstanceQuota.roomOf(tenant, quota.usage(all))) {
+            throw full(tenant + " has used up its share of the capacity");
         }
     }
 
@@ -258,7 +258,7 @@ public final class Registry {
     public void catalogChanged() {
         List.copyOf(leases.values()).forEach(this::reconcile);
         for (CatalogEntry entry : cluster.clients()) {
-            if (!entry.isAnnounced() && !leases.containsKey(entry.instance().key())) {
+            if (!entry.isRegistered() && !leases.containsKey(entry.instance().key())) {
                 ifPossible(() -> start(entry.instance(), SWITCH_SECONDS));
             }
         }
@@ -284,7 +284,7 @@ public final class Registry {
         List.copyOf(leases.values()).forEach(this::advance);
     }
 
-    /** Compares a lease with what the members and the other bridges announce. */
+    /** Compares a lease with what the members and the other bridges register. */
     private void reconcile(Lease lease) {
         if (members.memberInstanceOf(lease.instance).isPresent()) {
             lease.memberMillis = clock.millis();
@@ -298,7 +298,7 @@ public final class Registry {
 
     /** A client that registers twice in quick succession may reach two bridges in any order. */
     private boolean isOverwrittenByOlder(Lease lease) {
-        Instance theirs = cluster.heldByOthers(lease.key());
+        Instance theirs = cluster.registeredByOthers(lease.key());
         return theirs != null
                 && lease.state != State.HIDDEN
                 && !theirs.equals(lease.instance)
@@ -325,7 +325,7 @@ public final class Registry {
         }
     }
 
-    /** Starts a lease in place of the previous one, and announces its instance. */
+    /** Starts a lease in place of the previous one, and registers its instance. */
     private Lease start(Instance instance, long minSeconds) {
         long now = clock.millis();
         Lease old = leases.get(instance.key());
@@ -355,16 +355,18 @@ public final class Registry {
     /** Changes the state of a lease, and tells the cluster. */
     private void enter(Lease lease, State state) {
         if (state != State.HIDDEN) {
-            hold(lease.instance, state == State.OVERDUE ? Holding.OVERDUE : Holding.ELSEWHERE);
+            register(
+                    lease.instance,
+                    state == State.OVERDUE ? ExternalState.OVERDUE : ExternalState.ELSEWHERE);
         } else if (!isMember(lease.key())) {
-            cluster.withdraw(lease.key());
+            cluster.deregister(lease.key());
         }
         lease.state = state;
     }
 
-    private void hold(Instance instance, Holding holding) {
+    private void register(Instance instance, ExternalState state) {
         try {
-            node.held().hold(instance, holding);
+            node.externalInstances().register(instance, state);
         } catch (IllegalArgumentException e) {
             throw full(String.valueOf(e.getMessage()));
         } catch (IllegalStateException e) {
@@ -374,20 +376,20 @@ public final class Registry {
 
     /** Ends this bridge's lease. The instance stays listed if another bridge has one. */
     private void release(Lease lease) {
-        node.held().release(lease.key());
+        node.externalInstances().release(lease.key());
         leases.remove(lease.key());
     }
 
     private @Nullable Instance stored(Instance.Key key) {
         Lease lease = leases.get(key);
-        return lease != null && isCurrent(lease) ? lease.instance : cluster.heldByOthers(key);
+        return lease != null && isCurrent(lease) ? lease.instance : cluster.registeredByOthers(key);
     }
 
     /** Returns false if another bridge has changed or cancelled the registration. */
     private boolean isCurrent(Lease lease) {
         return lease.state == State.HIDDEN
-                ? cluster.heldByOthers(lease.key()) == null
-                : node.held().get(lease.key()).isPresent();
+                ? cluster.registeredByOthers(lease.key()) == null
+                : node.externalInstances().get(lease.key()).isPresent();
     }
 
     /**

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Runs blocking DNS lookups on daemon threads, which exist only while there is work. Each party
+ * Runs blocking DNS lookups on daemon threads, which exist only while there is work. Each tenant
  * gets only a share of the threads, so that its hanging lookups do not delay the others.
  * Thread-safe.
  */
@@ -27,10 +27,10 @@ public final class BackgroundResolver implements DnsCache.Resolver, AutoCloseabl
     /** Maximum number of lookups at a time. Further ones wait. */
     private static final int MAX_THREADS = 16;
 
-    /** Maximum number of lookups at a time for one party. */
-    private static final int MAX_PER_PARTY = 4;
+    /** Maximum number of lookups at a time for one tenant. */
+    private static final int MAX_PER_TENANT = 4;
 
-    /** Maximum number of waiting lookups of one party. Further ones fail. */
+    /** Maximum number of waiting lookups of one tenant. Further ones fail. */
     private static final int MAX_WAITING = DnsCache.MAX_NAMES;
 
     /** Finds the addresses of a name. May block. */
@@ -39,12 +39,12 @@ public final class BackgroundResolver implements DnsCache.Resolver, AutoCloseabl
         List<InetAddress> find(String name) throws UnknownHostException;
     }
 
-    private static final class PartyQueue {
+    private static final class TenantQueue {
         final Queue<Runnable> waiting = new ArrayDeque<>();
         int workers;
     }
 
-    private final Map<String, PartyQueue> queues = new HashMap<>();
+    private final Map<String, TenantQueue> queues = new HashMap<>();
     private final Lookup lookup;
     private final ThreadPoolExecutor threads;
 
@@ -70,16 +70,16 @@ public final class BackgroundResolver implements DnsCache.Resolver, AutoCloseabl
 
     @Override
     public synchronized void lookUp(
-            String party, String host, Consumer<List<InetAddress>> listener) {
-        PartyQueue queue = queues.computeIfAbsent(party, any -> new PartyQueue());
+            String tenant, String host, Consumer<List<InetAddress>> listener) {
+        TenantQueue queue = queues.computeIfAbsent(tenant, any -> new TenantQueue());
         if (queue.waiting.size() >= MAX_WAITING) {
             listener.accept(List.of());
             return;
         }
         queue.waiting.add(ThreadFailureGuard.task(() -> listener.accept(find(host))));
-        if (queue.workers < MAX_PER_PARTY) {
+        if (queue.workers < MAX_PER_TENANT) {
             queue.workers++;
-            threads.execute(() -> work(party, queue));
+            threads.execute(() -> work(tenant, queue));
         }
     }
 
@@ -91,16 +91,16 @@ public final class BackgroundResolver implements DnsCache.Resolver, AutoCloseabl
         }
     }
 
-    private void work(String party, PartyQueue queue) {
+    private void work(String tenant, TenantQueue queue) {
         Runnable task;
-        while (!threads.isShutdown() && (task = next(party, queue)) != null) {
+        while (!threads.isShutdown() && (task = next(tenant, queue)) != null) {
             task.run();
         }
     }
 
-    private synchronized @Nullable Runnable next(String party, PartyQueue queue) {
+    private synchronized @Nullable Runnable next(String tenant, TenantQueue queue) {
         if (queue.waiting.isEmpty() && --queue.workers == 0) {
-            queues.remove(party);
+            queues.remove(tenant);
         }
         return queue.waiting.poll();
     }

@@ -2,10 +2,10 @@ package io.gossipdiscovery.bridge.internal.runtime;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.catalog.HeldInstances;
+import io.gossipdiscovery.catalog.ExternalInstances;
 import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.report.EndedInstance;
+import io.gossipdiscovery.internal.report.TerminatedInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
@@ -23,7 +23,7 @@ public interface ClusterNode {
 
     Catalog catalog();
 
-    HeldInstances held();
+    ExternalInstances externalInstances();
 
     /** Returns whether the node is running, and has not failed. */
     boolean isWorking();
@@ -33,7 +33,7 @@ public interface ClusterNode {
     boolean isIsolated();
 
     /** Returns the instances that were recently removed from the catalog. */
-    List<Instance> endedInstances();
+    List<Instance> terminatedInstances();
 
     static ClusterNode of(RunningNode node) {
         return new ClusterNode() {
@@ -53,8 +53,8 @@ public interface ClusterNode {
             }
 
             @Override
-            public HeldInstances held() {
-                return node.held();
+            public ExternalInstances externalInstances() {
+                return node.externalInstances();
             }
 
             @Override
@@ -73,9 +73,9 @@ public interface ClusterNode {
             }
 
             @Override
-            public List<Instance> endedInstances() {
-                return node.diagnostics().endedInstances().stream()
-                        .map(EndedInstance::instance)
+            public List<Instance> terminatedInstances() {
+                return node.diagnostics().terminatedInstances().stream()
+                        .map(TerminatedInstance::instance)
                         .toList();
             }
         };

@@ -31,10 +31,10 @@ public final class DnsCache {
         /**
          * Starts a lookup.
          *
-         * @param party the client or site that named the host, and that waits if the lookup hangs
+         * @param tenant the client or site that named the host, and that waits if the lookup hangs
          * @param listener gets the addresses on any thread, or an empty list if the lookup fails
          */
-        void lookUp(String party, String host, Consumer<List<InetAddress>> listener);
+        void lookUp(String tenant, String host, Consumer<List<InetAddress>> listener);
     }
 
     private final Map<String, Name> names = new LruMap<>(MAX_NAMES);
@@ -77,9 +77,9 @@ public final class DnsCache {
      * Returns the known addresses of a host name or IP address, and starts a lookup if one is due.
      * The first address stays first for as long as the name has it, even if DNS rotates them.
      *
-     * @param party is asked only when a lookup starts, see {@link Resolver#lookUp}
+     * @param tenant is asked only when a lookup starts, see {@link Resolver#lookUp}
      */
-    public List<InetAddress> get(String host, Supplier<String> party, long nowNanos) {
+    public List<InetAddress> get(String host, Supplier<String> tenant, long nowNanos) {
         InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host);
         if (literal != null) {
             return List.of(literal);
@@ -89,7 +89,7 @@ public final class DnsCache {
         if (isNew || !name.isAsking && nowNanos - name.askedNanos >= refreshNanos) {
             name.isAsking = true;
             name.askedNanos = nowNanos;
-            resolver.lookUp(party.get(), host, name::found);
+            resolver.lookUp(tenant.get(), host, name::found);
         }
         return name.addresses;
     }

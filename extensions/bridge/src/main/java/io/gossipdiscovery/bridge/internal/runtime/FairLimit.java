@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 /**
  * Limits the total weight of items, such as connections or buffers, that belong to several owners
- * (parties). Above the limit, the oldest item of the owner with the highest total is evicted, so a
+ * (tenants). Above the limit, the oldest item of the owner with the highest total is evicted, so a
  * client that floods a server displaces only its own items. A single item may exceed the limit. Not
  * thread-safe.
  */
@@ -18,20 +18,20 @@ public final class FairLimit<T> {
 
     private final long limit;
     private final Consumer<T> evict;
-    private final Map<Object, Share> byParty = new LinkedHashMap<>();
+    private final Map<Object, Share> byTenant = new LinkedHashMap<>();
     private final Map<T, Share> byItem = new HashMap<>();
     private long total;
 
     private final class Share {
-        final Object party;
+        final Object tenant;
 
         /** The weight of each item, the oldest first. */
         final Map<T, Long> items = new LinkedHashMap<>();
 
         long weight;
 
-        Share(Object party) {
-            this.party = party;
+        Share(Object tenant) {
+            this.tenant = tenant;
         }
     }
 
@@ -47,20 +47,20 @@ public final class FairLimit<T> {
 
     /**
      * Adds an item or changes its weight. An existing item keeps its place in the eviction order
-     * unless its owner, {@code party}, changes.
+     * unless its owner, {@code tenant}, changes.
      */
-    public void put(Object party, T item, long weight) {
-        if (byItem.get(item) != byParty.get(party)) {
+    public void put(Object tenant, T item, long weight) {
+        if (byItem.get(item) != byTenant.get(tenant)) {
             remove(item);
         }
-        Share share = byParty.computeIfAbsent(party, any -> new Share(party));
+        Share share = byTenant.computeIfAbsent(tenant, any -> new Share(tenant));
         byItem.put(item, share);
         long added = weight - Objects.requireNonNullElse(share.items.put(item, weight), 0L);
         share.weight += added;
         total += added;
         while (total > limit && byItem.size() > 1) {
             Share heaviest =
-                    Collections.max(byParty.values(), Comparator.comparingLong(it -> it.weight));
+                    Collections.max(byTenant.values(), Comparator.comparingLong(it -> it.weight));
             T oldest = heaviest.items.keySet().iterator().next();
             remove(oldest);
             evict.accept(oldest);
@@ -75,7 +75,7 @@ public final class FairLimit<T> {
             share.weight -= weight;
             total -= weight;
             if (share.items.isEmpty()) {
-                byParty.remove(share.party);
+                byTenant.remove(share.tenant);
             }
         }
     }

@@ -2,7 +2,7 @@ package io.gossipdiscovery.bridge.internal.runtime;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.Instance;
@@ -26,7 +26,7 @@ public final class ServiceAliases {
      */
     private static final int MAX_SERVICES = 4096;
 
-    private record Names(Route route, List<String> common) {}
+    private record Names(Selection selection, List<String> common) {}
 
     private final Router here = Router.create().withoutFailover().inBackground();
     private final Map<String, Names> services = new LruMap<>(MAX_SERVICES);
@@ -48,17 +48,17 @@ public final class ServiceAliases {
         catalogVersion = catalog.version();
         for (String service : catalog.services()) {
             String key = service.toLowerCase(Locale.ROOT);
-            Route route = here.route(catalog, key);
+            Selection selection = here.select(catalog, key);
             Names last = services.get(key);
-            if (last == null || last.route != route) {
-                remember(key, route);
+            if (last == null || last.selection != selection) {
+                remember(key, selection);
             }
         }
     }
 
-    private void remember(String service, Route route) {
+    private void remember(String service, Selection selection) {
         List<Instance> local =
-                (route.entries().isEmpty() ? route.leftOut().keySet() : route.entries())
+                (selection.entries().isEmpty() ? selection.leftOut().keySet() : selection.entries())
                         .stream()
                                 .filter(it -> it.site().isEmpty())
                                 .map(CatalogEntry::instance)
@@ -68,7 +68,7 @@ public final class ServiceAliases {
         }
         List<String> common = new ArrayList<>(namesOf.apply(local.get(0)));
         local.forEach(it -> common.retainAll(namesOf.apply(it)));
-        services.put(service, new Names(route, List.copyOf(common)));
+        services.put(service, new Names(selection, List.copyOf(common)));
     }
 
     /**

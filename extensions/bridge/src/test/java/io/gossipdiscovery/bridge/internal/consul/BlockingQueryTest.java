@@ -52,7 +52,7 @@ class BlockingQueryTest {
                             }
                             return answer;
                         });
-        bridge.hold(FIRST);
+        bridge.register(FIRST);
     }
 
     @AfterEach
@@ -97,7 +97,7 @@ class BlockingQueryTest {
 
         assertWakes(
                 "/v1/health/service/stock",
-                () -> bridge.hold(Instance.of("stock", "a", "127.0.0.2", 81)));
+                () -> bridge.register(Instance.of("stock", "a", "127.0.0.2", 81)));
 
         assertThat(index(bridge.get(ORDERS))).isEqualTo(index);
         assertThat(index(bridge.get("/v1/health/service/none"))).isEqualTo(unknown);
@@ -106,17 +106,17 @@ class BlockingQueryTest {
 
     @Test
     void theIndexGrowsWhenAServiceEndsAndWhenItReturns() throws Exception {
-        assertWakes(ORDERS, () -> bridge.node.held().release(FIRST.key()));
-        assertWakes(ORDERS, () -> bridge.hold(FIRST));
+        assertWakes(ORDERS, () -> bridge.node.externalInstances().release(FIRST.key()));
+        assertWakes(ORDERS, () -> bridge.register(FIRST));
     }
 
     @Test
     void traefikSeesANewAddressOrTagInWhatItWatches() throws Exception {
-        assertWakes("/v1/health/state/any", () -> bridge.hold(FIRST.withPort(81)));
+        assertWakes("/v1/health/state/any", () -> bridge.register(FIRST.withPort(81)));
         assertWakes(
                 "/v1/health/state/any",
-                () -> bridge.hold(FIRST.withPort(81).withMetadata(Map.of("tag.0", "a"))));
-        assertWakes("/v1/catalog/services", () -> bridge.hold(FIRST));
+                () -> bridge.register(FIRST.withPort(81).withMetadata(Map.of("tag.0", "a"))));
+        assertWakes("/v1/catalog/services", () -> bridge.register(FIRST));
     }
 
     @Test
@@ -136,7 +136,7 @@ class BlockingQueryTest {
         one.update(bridge.node.catalog(), Optional.empty(), now);
         other.update(bridge.node.catalog(), Optional.empty(), now);
         long index = one.get("orders").index;
-        bridge.hold(FIRST.withPort(81));
+        bridge.register(FIRST.withPort(81));
         one.update(bridge.node.catalog(), Optional.empty(), now - 60_000);
 
         assertThat(other.get("orders").index).isNotEqualTo(index);
@@ -183,7 +183,7 @@ class BlockingQueryTest {
             assertThat(before).containsAll(Thread.getAllStackTraces().keySet());
             assertThat(answers).noneMatch(CompletableFuture::isDone);
 
-            bridge.hold(FIRST.withPort(4711));
+            bridge.register(FIRST.withPort(4711));
 
             for (Socket socket : sockets) {
                 assertThat(

@@ -29,7 +29,7 @@ class ConsulApiTest {
     static void start() {
         bridge = new ServedNode();
         bridge.serve(new ConsulApi(bridge.context, bridge.isReady::get));
-        bridge.hold(
+        bridge.register(
                 Instance.of("orders", "a", "127.0.0.2", 80)
                         .withSecure(true)
                         .withVersion("1.2")

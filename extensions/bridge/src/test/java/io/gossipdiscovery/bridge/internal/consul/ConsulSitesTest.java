@@ -88,9 +88,9 @@ class ConsulSitesTest {
                         .withId("canary")
                         .withPort(81)
                         .withMetadata(Map.of("tag.0", "canary", "tag.1", "web"));
-        bridge.hold(canary);
+        bridge.register(canary);
         assertThat(health("orders")).hasSize(2);
-        bridge.node.held().withdraw(canary.key());
+        bridge.node.externalInstances().deregister(canary.key());
         bridge.await(() -> bridge.node.catalog().all("orders").size() == 1);
         assertThat(health("orders")).hasSize(1);
 
@@ -122,7 +122,7 @@ class ConsulSitesTest {
                         .map(it -> bridge.send("GET", "/v1/" + it + "&index=" + index(it)))
                         .toList();
 
-        bridge.hold(ORDERS_IN_US.withPort(81));
+        bridge.register(ORDERS_IN_US.withPort(81));
 
         assertThat(waiting.get(0).join().body()).contains("\"Port\":81");
         assertThat(waiting).allMatch(it -> it.join().statusCode() == 200);

@@ -38,13 +38,13 @@ class DnsAnswersTest {
     static void start() {
         bridge = new ServedNode();
         answers = new DnsAnswers(bridge.context, bridge.isReady::get);
-        bridge.hold(
+        bridge.register(
                 Instance.of("orders", "a", "127.0.0.2", 80).withMetadata(Map.of("tag.0", "V1.2")),
                 Instance.of("orders", "b", "127.0.0.2", 81).withMetadata(Map.of("tag.0", "new")),
                 Instance.of("orders", "c", "127.0.0.3", 80).withStatus(InstanceStatus.DOWN),
                 Instance.of("six.shop", "a", "::1", 80),
                 Instance.of("named", "a", "localhost", 80));
-        bridge.hold(
+        bridge.register(
                 IntStream.range(0, 200)
                         .mapToObj(i -> Instance.of("many", "i" + i, "127.0.1." + i, 80))
                         .toArray(Instance[]::new));

@@ -39,8 +39,8 @@ class DnsServerTest {
                         .listen(ServedNode.ANY_PORT);
     }
 
-    private void holdMany() {
-        bridge.hold(
+    private void registerMany() {
+        bridge.register(
                 IntStream.range(0, 200)
                         .mapToObj(i -> Instance.of("orders", "i" + i, "127.0.1." + i, 80))
                         .toArray(Instance[]::new));
@@ -65,7 +65,7 @@ class DnsServerTest {
 
     @Test
     void udpAndTcpShareAPortAndOutliveBadInput() throws IOException {
-        holdMany();
+        registerMany();
         start(Limits.STANDARD);
         try (DatagramSocket udp = new DatagramSocket();
                 Socket bad = connect();
@@ -115,7 +115,7 @@ class DnsServerTest {
 
     @Test
     void aClientThatReadsNoAnswersIsClosed() throws IOException {
-        holdMany();
+        registerMany();
         start(new Limits(2, 100_000, Duration.ofHours(1)));
         try (Socket socket = connect();
                 Socket other = connect()) {

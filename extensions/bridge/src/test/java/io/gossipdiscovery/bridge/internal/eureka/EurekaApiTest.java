@@ -156,7 +156,7 @@ class EurekaApiTest {
         await().until(
                         () ->
                                 first.catalog().all("stock").stream()
-                                        .anyMatch(it -> !it.isAnnounced()));
+                                        .anyMatch(it -> !it.isRegistered()));
         awaitText(bridge, "GET vips/stock", "\"UP_3_\"");
 
         members.get(2).close();
@@ -195,7 +195,7 @@ class EurekaApiTest {
                         spring("order_service", "a", "shop_web_1", 80),
                         spring("order_service", "b", "2852039166", 81));
 
-        assertThat(node.route("order_service").instances())
+        assertThat(node.select("order_service").instances())
                 .extracting(Instance::host)
                 .containsExactly("10.120.130.140", "10.120.130.140");
         assertThat(send(bridge, "GET apps", "").body())
@@ -280,15 +280,15 @@ class EurekaApiTest {
         assertThat(status(bridge, "PUT apps/ORDERS/one/metadata?a=b")).isEqualTo(403);
         assertThat(send(bridge, "POST apps/ORDERS", body(ONE)).status()).isEqualTo(204);
         assertThat(status(bridge, "PUT apps/ORDERS/one")).isEqualTo(200);
-        assertThat(node.held().all()).isEmpty();
+        assertThat(node.externalInstances().all()).isEmpty();
         assertThat(status(bridge, "DELETE apps/ORDERS/one")).isEqualTo(200);
-        assertThat(node.route("orders").instances()).containsExactly(own);
+        assertThat(node.select("orders").instances()).containsExactly(own);
     }
 
     @Test
     void badInputIsRefusedCountedAndChangesNothing() throws IOException {
         Bridge bridge = ready(CONFIG, ONE);
-        List<Instance> before = node.held().all();
+        List<Instance> before = node.externalInstances().all();
         List<Answer> answers =
                 List.of(
                         send(bridge, "POST apps/ORDERS", "{"),
@@ -307,7 +307,7 @@ class EurekaApiTest {
                 .containsExactly(400, 400, 400, 400, 400, 400, 405, 415);
         assertThat(answers).allMatch(it -> it.body().endsWith(".\n"));
         assertThat(bridge.counters()).containsEntry("http.invalid", 8L);
-        assertThat(node.held().all()).isEqualTo(before);
+        assertThat(node.externalInstances().all()).isEqualTo(before);
     }
 
     @Test
@@ -380,7 +380,7 @@ class EurekaApiTest {
     @Test
     void eachNewBridgeHasTheClientsOfTheOneBeforeAlthoughTheOldServerIsGone() throws IOException {
         Bridge bridge = ready(CONFIG, ONE);
-        RunningNode holder = node;
+        RunningNode registrar = node;
         for (int i = 0; i < 2; i++) {
             RunningNode next = nodes.start();
             Bridge second =
@@ -390,10 +390,10 @@ class EurekaApiTest {
             await().until(second::isReady);
             assertThat(send(second, "GET apps", "").body()).contains("UP_1_");
             bridge.close();
-            holder.leave(Duration.ofSeconds(5)).join();
-            await().until(() -> next.held().all().size() == 1);
+            registrar.leave(Duration.ofSeconds(5)).join();
+            await().until(() -> next.externalInstances().all().size() == 1);
             bridge = second;
-            holder = next;
+            registrar = next;
         }
     }
 }

@@ -9,7 +9,7 @@ import com.google.gson.JsonParser;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.bridge.internal.registry.Nodes;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 
 import org.junit.jupiter.api.Test;
@@ -109,9 +109,10 @@ class RegistrationReaderTest {
                         Clients.spring(
                                 "order-service", host + ":order-service:" + port, host, port);
                 json.getAsJsonObject("metadata").addProperty("zone", "eu-west-1a");
-                node.held().hold(RegistrationReader.read(json).pack(), Holding.ELSEWHERE);
+                node.externalInstances()
+                        .register(RegistrationReader.read(json).pack(), ExternalState.ELSEWHERE);
             }
-            assertThat(node.held().all()).hasSize(2000);
+            assertThat(node.externalInstances().all()).hasSize(2000);
         }
     }
 }

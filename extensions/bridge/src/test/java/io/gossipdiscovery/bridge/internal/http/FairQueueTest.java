@@ -29,11 +29,11 @@ class FairQueueTest {
         assertThat(order).containsExactly("flood", "client", "client", "client", "flood", "flood");
     }
 
-    private Subscription submit(String party, long costNanos) {
+    private Subscription submit(String tenant, long costNanos) {
         return queue.submit(
-                party,
+                tenant,
                 () -> {
-                    order.add(party);
+                    order.add(tenant);
                     nanos += costNanos;
                 },
                 channel.eventLoop());

@@ -123,9 +123,9 @@ class HttpConnectionTest {
         send(client, "GET /a HTTP/1.1\r\nAuthorization: Basic " + basic + "\r\n\r\n");
 
         assertThat(handled)
-                .extracting(it -> it.party().mayRegister().matches("STOCK-eu"))
+                .extracting(it -> it.tenant().mayRegister().matches("STOCK-eu"))
                 .containsExactly(false, false, true, true);
-        assertThat(handled).noneMatch(it -> it.party().mayRegister().matches("orders2"));
+        assertThat(handled).noneMatch(it -> it.tenant().mayRegister().matches("orders2"));
     }
 
     @Test
@@ -254,7 +254,7 @@ class HttpConnectionTest {
             throw new HttpStatusException(403, "No key.");
         }
         if (gate == AccessCheck.KEY_IN_BODY && request.method().equals("POST")) {
-            request.identifyParty("link-us");
+            request.identifyTenant("link-us");
         }
         handled.add(request);
         return request.path().contains("later")

@@ -38,8 +38,8 @@ class PrometheusApiTest {
     }
 
     @Test
-    void aHeldInstanceIsATargetOnlyIfItNamesThePortOfItsMetrics() {
-        bridge.hold(
+    void anExternalInstanceIsATargetOnlyIfItNamesThePortOfItsMetrics() {
+        bridge.register(
                 Instance.of("db", "db", "127.0.0.2", 5432),
                 Instance.of("old", "a", "::1", 80)
                         .withStatus(InstanceStatus.DOWN)
@@ -72,7 +72,7 @@ class PrometheusApiTest {
                 .extracting(MonitoredInstance::status)
                 .containsExactly("DEAD");
 
-        bridge.hold(Instance.of("orders", "b", "127.0.0.1", 81));
+        bridge.register(Instance.of("orders", "b", "127.0.0.1", 81));
 
         assertThat(bridge.node.diagnostics().monitoredInstances(Instant.now()))
                 .extracting(MonitoredInstance::status)

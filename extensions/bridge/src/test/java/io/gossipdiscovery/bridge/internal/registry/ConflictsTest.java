@@ -8,7 +8,7 @@ import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 
@@ -43,16 +43,16 @@ class ConflictsTest {
 
         registry.register(OLD, "");
 
-        assertThat(node.held().all()).containsExactly(NEW.pack());
+        assertThat(node.externalInstances().all()).containsExactly(NEW.pack());
     }
 
     @Test
-    void theNewerRegistrationReturnsAfterASlowBridgeHasAnnouncedAnOlderOne() {
+    void theNewerRegistrationReturnsAfterASlowBridgeHasPublishedAnOlderOne() {
         registry.register(NEW, "");
         RunningNode slow = nodes.start();
         await().until(() -> Nodes.instances(slow, "orders"), List.of(NEW.pack())::equals);
-        slow.held().hold(OLD.pack(), Holding.ELSEWHERE);
-        await().until(() -> node.held().all().isEmpty());
+        slow.externalInstances().register(OLD.pack(), ExternalState.ELSEWHERE);
+        await().until(() -> node.externalInstances().all().isEmpty());
 
         registry.catalogChanged();
 
@@ -60,10 +60,13 @@ class ConflictsTest {
     }
 
     @Test
-    void allBridgesTogetherTakeNoMoreThanOneCanHold() {
+    void allBridgesTogetherTakeNoMoreThanOneCanRegister() {
         RunningNode other = nodes.start();
         for (int i = 0; i < 2048; i++) {
-            other.held().hold(NEW.pack().withId("other-" + i).withPort(1 + i), Holding.ELSEWHERE);
+            other.externalInstances()
+                    .register(
+                            NEW.pack().withId("other-" + i).withPort(1 + i),
+                            ExternalState.ELSEWHERE);
         }
         await().until(() -> Nodes.instances(node, "orders").size() == 2048);
 

@@ -14,7 +14,7 @@ import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 
 import org.junit.jupiter.api.AfterEach;
@@ -47,23 +47,23 @@ class RegistryTest {
             }
         }
 
-        /** Waits until the bridge announces this about the first client. */
-        void awaitHolding(Holding holding) {
+        /** Waits until the bridge publishes this about the first client. */
+        void awaitExternalState(ExternalState state) {
             await().until(
                             () ->
-                                    node.members().get(0).held().stream()
+                                    node.members().get(0).externalInstances().stream()
                                             .anyMatch(
                                                     it ->
                                                             it.key().equals(KEY)
-                                                                    && it.holding() == holding));
+                                                                    && it.state() == state));
         }
 
         void awaitOverdue(long count) {
             await().until(
                             () ->
                                     node.catalog().all("orders").stream()
-                                            .map(it -> it.hold().orElseThrow().holding())
-                                            .filter(Holding.OVERDUE::equals)
+                                            .map(it -> it.external().orElseThrow().state())
+                                            .filter(ExternalState.OVERDUE::equals)
                                             .count(),
                             it -> it == count);
         }
@@ -79,8 +79,8 @@ class RegistryTest {
             await().until(() -> node.catalog().all("stock").size() == count);
         }
 
-        List<String> held() {
-            return node.held().all().stream()
+        List<String> registeredIds() {
+            return node.externalInstances().all().stream()
                     .filter(it -> it.service().equals("orders"))
                     .map(Instance::id)
                     .toList();
@@ -98,8 +98,8 @@ class RegistryTest {
                                     node.members().stream()
                                             .skip(1)
                                             .filter(it -> it.status().isLive())
-                                            .flatMap(it -> it.held().stream())
-                                            .filter(it -> !it.isWithdrawn())
+                                            .flatMap(it -> it.externalInstances().stream())
+                                            .filter(it -> !it.isDeregistered())
                                             .count(),
                             it -> it == count);
         }
@@ -141,7 +141,7 @@ class RegistryTest {
         a.awaitOverdue(1);
 
         a.pass(119);
-        assertThat(a.held()).containsExactly("one");
+        assertThat(a.registeredIds()).containsExactly("one");
         assertThat(a.registry.isPreserving()).isFalse();
 
         a.pass(1);
@@ -161,8 +161,8 @@ class RegistryTest {
 
         a.pass(3000);
 
-        assertThat(a.held()).hasSize(silent);
-        assertThat(a.node.route("orders").isLastResort()).isFalse();
+        assertThat(a.registeredIds()).hasSize(silent);
+        assertThat(a.node.select("orders").isLastResort()).isFalse();
         assertThat(a.registry.isPreserving()).isTrue();
     }
 
@@ -198,7 +198,7 @@ class RegistryTest {
         a.pass(90);
 
         assertThat(a.registry.isPreserving()).isFalse();
-        assertThat(a.held()).containsExactly("one", "two");
+        assertThat(a.registeredIds()).containsExactly("one", "two");
     }
 
     @Test
@@ -206,7 +206,7 @@ class RegistryTest {
         a.registry.register(ONE, "");
         a.nanos += Duration.ofHours(1).toNanos();
         a.pass(89);
-        assertThat(a.held()).containsExactly("one");
+        assertThat(a.registeredIds()).containsExactly("one");
 
         LeaseClock clock = new LeaseClock(0);
         clock.tick(1_000_000_000L, true);
@@ -233,29 +233,30 @@ class RegistryTest {
         a.pass(91);
         await().until(() -> a.node.catalog().all("orders").get(0).node().equals(b.node.self()));
         a.pass(3600);
-        a.awaitHolding(Holding.OVERDUE);
+        a.awaitExternalState(ExternalState.OVERDUE);
 
-        assertThat(a.node.route("orders").isLastResort()).isFalse();
+        assertThat(a.node.select("orders").isLastResort()).isFalse();
         assertThat(Nodes.ids(b.node, "orders")).containsExactly("one");
-        assertThat(b.held()).containsExactly("one");
+        assertThat(b.registeredIds()).containsExactly("one");
     }
 
     @Test
     void aBridgeTakesOverOnlyTheClientsOfEurekaAndGivesThemTime() {
         a.registry.register(ONE.with(EurekaField.LEASE_SECONDS, "5"), "");
-        a.node.held().hold(Instance.of("orders", "other", "10.0.0.8", 80), Holding.ELSEWHERE);
+        a.node.externalInstances()
+                .register(Instance.of("orders", "other", "10.0.0.8", 80), ExternalState.ELSEWHERE);
         Side b = new Side();
         awaitIds(b.node, "orders", "one", "other");
         a.leave();
         await().until(
                         () ->
                                 b.node.catalog().all("orders").stream()
-                                        .allMatch(entry -> !entry.isAnnounced()));
+                                        .allMatch(entry -> !entry.isRegistered()));
         b.registry.catalogChanged();
         b.pass(90);
 
-        assertThat(b.held()).containsExactly("one");
-        b.awaitHolding(Holding.ELSEWHERE);
+        assertThat(b.registeredIds()).containsExactly("one");
+        b.awaitExternalState(ExternalState.ELSEWHERE);
     }
 
     @Test
@@ -264,7 +265,7 @@ class RegistryTest {
         b.registerHealthy(6);
         b.registry.renew(KEY, 100, "");
         b.pass(91);
-        b.awaitHolding(Holding.OVERDUE);
+        b.awaitExternalState(ExternalState.OVERDUE);
         b.pass(1000);
 
         a.leave();
@@ -276,9 +277,9 @@ class RegistryTest {
         b.pass(91);
         b.awaitOverdue(1);
         b.pass(119);
-        assertThat(b.held()).containsExactly("one");
+        assertThat(b.registeredIds()).containsExactly("one");
         b.pass(1);
-        assertThat(b.held()).isEmpty();
+        assertThat(b.registeredIds()).isEmpty();
     }
 
     @Test
@@ -286,7 +287,7 @@ class RegistryTest {
         Side b = second();
         b.registry.cancel(KEY);
         assertThat(b.registry.find(KEY)).isNull();
-        await().until(a::held, List::isEmpty);
+        await().until(a::external, List::isEmpty);
         assertThat(a.registry.renew(KEY, 100, "")).isNull();
     }
 
@@ -312,7 +313,7 @@ class RegistryTest {
         }
 
         assertThatThrownBy(() -> a.registry.register(ONE, "")).hasMessageContaining("is full");
-        assertThat(a.held()).isEmpty();
+        assertThat(a.registeredIds()).isEmpty();
     }
 
     @Test
@@ -320,12 +321,12 @@ class RegistryTest {
         Side b = second();
         EurekaRegistration out = ONE.withStatus(OUT_OF_SERVICE, OUT_OF_SERVICE);
         b.registry.change(out);
-        await().until(a::held, List::isEmpty);
+        await().until(a::external, List::isEmpty);
         a.registry.renew(KEY, 100, "");
         assertThat(a.registry.find(KEY)).isEqualTo(out);
         a.registry.register(ONE.withStatus(DOWN, UNKNOWN), "");
         assertThat(a.registry.find(KEY)).isEqualTo(ONE.withStatus(DOWN, OUT_OF_SERVICE));
-        await().until(b::held, List::isEmpty);
+        await().until(b::external, List::isEmpty);
         b.registry.register(ONE, "");
         assertThat(b.registry.find(KEY)).isEqualTo(out);
     }
@@ -336,9 +337,12 @@ class RegistryTest {
         EurekaRegistration latest = ONE.with(EurekaField.DIRTY, "200");
         b.registry.register(latest, "");
         a.awaitListed(latest);
-        a.node.held().hold(ONE.pack(), Holding.ELSEWHERE); // the stale side has the higher claim
+        a.node.externalInstances()
+                .register(
+                        ONE.pack(),
+                        ExternalState.ELSEWHERE); // the stale side has the higher version
         b.awaitListed(ONE);
-        await().until(b::held, List::isEmpty);
+        await().until(b::external, List::isEmpty);
         b.registry.catalogChanged();
         a.awaitListed(latest);
         b.awaitListed(latest);
@@ -360,17 +364,17 @@ class RegistryTest {
         awaitIds(a.node, "orders");
         a.pass(29);
         a.registry.register(both, "");
-        assertThat(a.held()).isEmpty();
+        assertThat(a.registeredIds()).isEmpty();
 
-        await().until(() -> !a.node.diagnostics().endedInstances().isEmpty());
+        await().until(() -> !a.node.diagnostics().terminatedInstances().isEmpty());
         a.registry.cancel(KEY);
         a.registry.register(both, "");
-        assertThat(a.held()).as("at a bridge that has no lease for it").isEmpty();
+        assertThat(a.registeredIds()).as("at a bridge that has no lease for it").isEmpty();
 
         a.pass(31);
-        assertThat(a.held()).as("it may have been killed").isEmpty();
+        assertThat(a.registeredIds()).as("it may have been killed").isEmpty();
         a.registry.renew(KEY, 100, "");
-        assertThat(a.held()).as("it runs on without gossip").containsExactly("one");
+        assertThat(a.registeredIds()).as("it runs on without gossip").containsExactly("one");
     }
 
     @Test
@@ -383,14 +387,14 @@ class RegistryTest {
         awaitIds(b.node, "orders", "own");
         a.registry.register(both, "");
         a.node.deregister(own);
-        await().until(() -> !b.node.diagnostics().endedInstances().isEmpty());
+        await().until(() -> !b.node.diagnostics().terminatedInstances().isEmpty());
         a.pass(31);
         a.registry.renew(KEY, 100, "");
         b.awaitListed(both);
 
         b.registry.renew(KEY, 100, "");
 
-        assertThat(b.held()).containsExactly("one");
+        assertThat(b.registeredIds()).containsExactly("one");
     }
 
     @Test
@@ -426,7 +430,7 @@ class RegistryTest {
 
         a.pass(120);
 
-        assertThat(a.held().contains("one")).isEqualTo(isKept);
+        assertThat(a.registeredIds().contains("one")).isEqualTo(isKept);
     }
 
     @Test
@@ -435,11 +439,11 @@ class RegistryTest {
         a.node.register(own);
         awaitIds(a.node, "orders", "own");
         a.registry.register(withGossipId("7"), "");
-        assertThat(a.held()).isEmpty();
+        assertThat(a.registeredIds()).isEmpty();
         a.node.deregister(own);
         awaitIds(a.node, "orders");
         a.registry.register(ONE, "");
-        assertThat(a.held()).containsExactly("one");
+        assertThat(a.registeredIds()).containsExactly("one");
     }
 
     @Test
@@ -449,21 +453,23 @@ class RegistryTest {
         a.pass(89);
         a.registry.copy(listed, listed.pack());
         a.pass(89);
-        assertThat(a.held()).containsExactly("one");
+        assertThat(a.registeredIds()).containsExactly("one");
 
         a.registry.register(ONE.with(EurekaField.DIRTY, "200").withStatus(DOWN, UNKNOWN), "");
         a.registry.copy(listed, null);
         a.registry.endCopy(KEY);
-        assertThat(a.node.held().all()).extracting(Instance::status).containsExactly(DOWN);
+        assertThat(a.node.externalInstances().all())
+                .extracting(Instance::status)
+                .containsExactly(DOWN);
 
         a.registry.cancel(KEY);
         a.registry.copy(listed, listed.pack());
-        assertThat(a.held()).isEmpty();
+        assertThat(a.registeredIds()).isEmpty();
 
         a.registry.copy(ONE.with(EurekaField.DIRTY, "300"), listed.pack());
-        assertThat(a.held()).containsExactly("one");
+        assertThat(a.registeredIds()).containsExactly("one");
         a.registry.endCopy(KEY);
-        assertThat(a.held()).isEmpty();
+        assertThat(a.registeredIds()).isEmpty();
     }
 
     @Test
@@ -482,7 +488,7 @@ class RegistryTest {
                 .isInstanceOfSatisfying(
                         HttpStatusException.class,
                         it -> assertThat(it.response().status()).isEqualTo(503));
-        int count = a.held().size();
+        int count = a.registeredIds().size();
         assertThat(a.registry.renew(client("i" + count, 0).key(), 0, "")).isNotNull();
         assertThat(a.registry.renew(client("i" + (count + 1), 0).key(), 0, "")).isNull();
     }

@@ -26,7 +26,7 @@ class BackgroundResolverTest {
     }
 
     @Test
-    void namesThatHangDelayOnlyTheirOwnParty() {
+    void namesThatHangDelayOnlyTheirOwnTenant() {
         for (int i = 0; i < 100; i++) {
             lookUp("us", "hanging-" + i);
         }
@@ -46,9 +46,9 @@ class BackgroundResolverTest {
         assertThat(lookUp("us", "unknown")).succeedsWithin(LIMIT).isEqualTo(List.of());
     }
 
-    private CompletableFuture<List<InetAddress>> lookUp(String party, String host) {
+    private CompletableFuture<List<InetAddress>> lookUp(String tenant, String host) {
         CompletableFuture<List<InetAddress>> result = new CompletableFuture<>();
-        resolver.lookUp(party, host, result::complete);
+        resolver.lookUp(tenant, host, result::complete);
         return result;
     }
 

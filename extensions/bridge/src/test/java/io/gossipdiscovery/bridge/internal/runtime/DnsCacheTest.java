@@ -20,7 +20,7 @@ class DnsCacheTest {
 
     private final Queue<Consumer<List<InetAddress>>> pending = new ArrayDeque<>();
     private final DnsCache cache =
-            new DnsCache((party, host, listener) -> pending.add(listener), Duration.ofSeconds(5));
+            new DnsCache((tenant, host, listener) -> pending.add(listener), Duration.ofSeconds(5));
 
     @Test
     void anAddressStaysUntilALookupFindsAnother() {
@@ -82,7 +82,7 @@ class DnsCacheTest {
     }
 
     private List<String> get(String host, int second) {
-        return cache.get(host, () -> "party", TimeUnit.SECONDS.toNanos(second)).stream()
+        return cache.get(host, () -> "tenant", TimeUnit.SECONDS.toNanos(second)).stream()
                 .map(InetAddress::getHostAddress)
                 .toList();
     }

@@ -8,7 +8,7 @@ import io.gossipdiscovery.bridge.internal.http.HttpConnection;
 import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
 import io.netty.channel.EventLoopGroup;
@@ -79,9 +79,9 @@ public final class ServedNode implements AutoCloseable {
     }
 
     /** Returns when the catalog has the instances. */
-    public void hold(Instance... instances) {
+    public void register(Instance... instances) {
         for (Instance instance : instances) {
-            node.held().hold(instance, Holding.ELSEWHERE);
+            node.externalInstances().register(instance, ExternalState.ELSEWHERE);
         }
         for (Instance instance : instances) {
             await(

@@ -47,13 +47,13 @@ public final class TwoSites {
     /** Returns when the catalog has the link and the instances. */
     public static ServedNode start() {
         ServedNode bridge = new ServedNode();
-        bridge.node.held().announce(LINK);
-        bridge.hold(ORDERS_HERE, ORDERS_IN_US, LEDGER_IN_US);
+        bridge.node.externalInstances().announce(LINK);
+        bridge.register(ORDERS_HERE, ORDERS_IN_US, LEDGER_IN_US);
         return bridge;
     }
 
     public static void endOrdersHere(ServedNode bridge) {
-        bridge.node.held().withdraw(ORDERS_HERE.key());
+        bridge.node.externalInstances().deregister(ORDERS_HERE.key());
         bridge.await(() -> bridge.node.catalog().all("orders").isEmpty());
     }
 }

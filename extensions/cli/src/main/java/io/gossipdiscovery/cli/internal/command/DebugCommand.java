@@ -3,10 +3,10 @@ package io.gossipdiscovery.cli.internal.command;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
-import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
+import io.gossipdiscovery.cli.internal.RecentlyTerminatedInstances;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.report.Query;
+import io.gossipdiscovery.internal.report.ReadOnlyRequest;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
@@ -71,14 +71,15 @@ final class DebugCommand extends ClusterCommand {
     private static Map<String, Answer> collect(ClusterClient cluster)
             throws ClusterClient.NoAnswerException, InterruptedException {
         ClusterView view = cluster.view();
-        RecentlyEndedInstances recentlyEnded = RecentlyEndedInstances.of(cluster, view);
+        RecentlyTerminatedInstances recentlyTerminated =
+                RecentlyTerminatedInstances.of(cluster, view);
         Map<String, Answer> parts = new LinkedHashMap<>();
         parts.put("command line", Answer.of(about(cluster.config())));
-        parts.put("members known to " + view.node(), MembersCommand.list(view, recentlyEnded));
+        parts.put("members known to " + view.node(), MembersCommand.list(view, recentlyTerminated));
         parts.put(
                 "services",
                 ServicesCommand.listAll(
-                        view.catalog(), recentlyEnded, recentlyEnded.services(view)));
+                        view.catalog(), recentlyTerminated, recentlyTerminated.services(view)));
         Catalog catalog = view.catalog();
         if (!catalog.sites().isEmpty()) {
             parts.put("sites", SitesCommand.list(view, catalog.sites()));
@@ -102,8 +103,9 @@ final class DebugCommand extends ClusterCommand {
     /** Returns a node's history of itself, followed by its settings, health and counters. */
     private static List<String> describe(NodeClient reader, Address node) throws IOException {
         List<String> lines = new ArrayList<>();
-        reader.query(node, new Query.Details(node)).ifPresent(it -> lines.addAll(it.lines()));
-        lines.addAll(reader.query(node, new Query.Report()).lines());
+        reader.request(node, new ReadOnlyRequest.Details(node))
+                .ifPresent(it -> lines.addAll(it.lines()));
+        lines.addAll(reader.request(node, new ReadOnlyRequest.Report()).lines());
         return lines;
     }
 

@@ -4,13 +4,13 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
-import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
+import io.gossipdiscovery.cli.internal.RecentlyTerminatedInstances;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.internal.common.SimilarNames;
-import io.gossipdiscovery.internal.report.EndedInstance;
 import io.gossipdiscovery.internal.report.MemberDetails;
-import io.gossipdiscovery.internal.report.Query;
+import io.gossipdiscovery.internal.report.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.TerminatedInstance;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -45,28 +45,29 @@ final class ExplainCommand extends ClusterCommand {
     @Override
     Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
         ClusterView view = cluster.view();
-        RecentlyEndedInstances recentlyEnded = RecentlyEndedInstances.of(cluster, view);
-        SortedSet<String> services = recentlyEnded.services(view);
+        RecentlyTerminatedInstances recentlyTerminated =
+                RecentlyTerminatedInstances.of(cluster, view);
+        SortedSet<String> services = recentlyTerminated.services(view);
         if (services.contains(subject)) {
             String service = services.tailSet(subject).first();
-            return new ServiceExplanation(cluster, view, recentlyEnded, service).answer();
+            return new ServiceExplanation(cluster, view, recentlyTerminated, service).answer();
         }
         // The subject may be a service name with the local site's suffix, such as orders--east.
         // Such names are not in the set above, but the catalog resolves them.
         if (!view.catalog().all(subject).isEmpty()) {
-            return new ServiceExplanation(cluster, view, recentlyEnded, subject).answer();
+            return new ServiceExplanation(cluster, view, recentlyTerminated, subject).answer();
         }
         Optional<Member> member = view.find(subject);
-        Optional<CatalogEntry> held = view.findHeld(subject);
-        if (held.isPresent() && member.filter(it -> it.status().isLive()).isEmpty()) {
-            return explain(view.catalog(), held.get());
+        Optional<CatalogEntry> external = view.findExternal(subject);
+        if (external.isPresent() && member.filter(it -> it.status().isLive()).isEmpty()) {
+            return explain(view.catalog(), external.get());
         }
-        // A member that has left no longer announces its instances, so search the recently stopped
+        // A member that has left no longer lists its instances, so search the recently stopped
         // instances.
-        Optional<EndedInstance> ended =
+        Optional<TerminatedInstance> ended =
                 member.filter(it -> it.status() != MemberStatus.LEFT).isPresent()
                         ? Optional.empty()
-                        : recentlyEnded.find(subject);
+                        : recentlyTerminated.find(subject);
         if (ended.isPresent()) {
             return explain(cluster, view, ended.get());
         }
@@ -82,38 +83,40 @@ final class ExplainCommand extends ClusterCommand {
         String sentence = "No service, instance or node is called " + subject + ".";
         boolean isLikeService = !SimilarNames.of(subject, services).isEmpty();
         return Answer.unknown(
-                sentence, subject, isLikeService ? services : ids(view, recentlyEnded));
+                sentence, subject, isLikeService ? services : ids(view, recentlyTerminated));
     }
 
-    private static Answer explain(Catalog catalog, CatalogEntry held) {
-        Instance instance = held.instance();
+    private static Answer explain(Catalog catalog, CatalogEntry external) {
+        Instance instance = external.instance();
         boolean isFailover = instance.remote().filter(Instance.Remote::isFailover).isPresent();
         String name = isFailover ? instance.service() : instance.qualifiedService();
-        String called = ServicesCommand.called(catalog.route(name), held);
-        Table table = new Table("instance", "address", "status", "holder", "called");
+        String called = ServicesCommand.called(catalog.select(name), external);
+        Table table = new Table("instance", "address", "status", "registered by", "called");
         table.add(
                 ClientView.of(name, instance).id(),
                 ClusterView.address(instance),
-                ClusterView.status(held),
-                held.node().address().toString(),
+                ClusterView.status(external),
+                external.node().address().toString(),
                 called);
         List<String> text = new ArrayList<>(table.text());
         text.add(
-                held.site()
+                external.site()
                         .map(site -> "It runs in the site " + site + ". See: sites")
-                        .orElse("It is no node. The log of its holder says more."));
+                        .orElse(
+                                "It is no node. The log of the node that registered it says more."));
         return new Answer(called.startsWith("yes"), table.data(), text);
     }
 
-    private static List<String> ids(ClusterView view, RecentlyEndedInstances recentlyEnded) {
+    private static List<String> ids(
+            ClusterView view, RecentlyTerminatedInstances recentlyTerminated) {
         return Stream.concat(
                         view.members().stream().flatMap(member -> member.instances().stream()),
-                        recentlyEnded.instances().stream().map(EndedInstance::instance))
+                        recentlyTerminated.instances().stream().map(TerminatedInstance::instance))
                 .map(Instance::id)
                 .toList();
     }
 
-    private static Answer explain(ClusterClient cluster, ClusterView view, EndedInstance ended)
+    private static Answer explain(ClusterClient cluster, ClusterView view, TerminatedInstance ended)
             throws InterruptedException {
         Address address = ended.node().address();
         List<String> text = new ArrayList<>();
@@ -122,20 +125,20 @@ final class ExplainCommand extends ClusterCommand {
                         .formatted(
                                 ended.instance().name(),
                                 address,
-                                RecentlyEndedInstances.how(ended)));
+                                RecentlyTerminatedInstances.how(ended)));
         view.find(address.toString())
                 .filter(it -> it.status().isLive() && it.id().address().equals(address))
                 .ifPresent(it -> text.add(it.name() + " has its address now"));
         Map<Address, Optional<MemberDetails>> reports =
                 new TreeMap<>(reports(cluster, view, address));
         reports.replaceAll(
-                (node, report) -> report.map(it -> RecentlyEndedInstances.only(ended, it)));
+                (node, report) -> report.map(it -> RecentlyTerminatedInstances.only(ended, it)));
         Table table = new Table("node", "status", "history");
         reports.forEach(
                 (node, it) ->
                         table.add(
                                 node.toString(),
-                                RecentlyEndedInstances.status(ended),
+                                RecentlyTerminatedInstances.status(ended),
                                 history(it)));
         text.addAll(longestHistory(reports).orElse(List.of()));
         return new Answer(false, table.data(), text);
@@ -146,7 +149,8 @@ final class ExplainCommand extends ClusterCommand {
             ClusterClient cluster, ClusterView view, Address address) throws InterruptedException {
         List<Address> others = view.live().stream().filter(it -> !it.equals(address)).toList();
         return cluster.ask(
-                others, (reader, node) -> reader.query(node, new Query.Details(address)));
+                others,
+                (reader, node) -> reader.request(node, new ReadOnlyRequest.Details(address)));
     }
 
     static Answer explain(ClusterClient cluster, ClusterView view, Member member)

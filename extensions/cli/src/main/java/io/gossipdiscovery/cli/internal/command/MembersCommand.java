@@ -3,7 +3,7 @@ package io.gossipdiscovery.cli.internal.command;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
-import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
+import io.gossipdiscovery.cli.internal.RecentlyTerminatedInstances;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -27,10 +27,10 @@ final class MembersCommand extends ClusterCommand {
     @Override
     Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
         ClusterView view = cluster.view();
-        return list(view, RecentlyEndedInstances.of(cluster, view));
+        return list(view, RecentlyTerminatedInstances.of(cluster, view));
     }
 
-    static Answer list(ClusterView view, RecentlyEndedInstances recentlyEnded) {
+    static Answer list(ClusterView view, RecentlyTerminatedInstances recentlyTerminated) {
         Table table = new Table("node", "status", "instances", "zone", "started", "problems");
         List<Site> sites = view.catalog().sites();
         view.members().stream()
@@ -40,7 +40,7 @@ final class MembersCommand extends ClusterCommand {
                                 table.add(
                                         member.id().address().toString(),
                                         ClusterView.text(member.status()),
-                                        names(member, recentlyEnded, sites),
+                                        names(member, recentlyTerminated, sites),
                                         zone(member),
                                         member.id()
                                                 .started()
@@ -63,10 +63,10 @@ final class MembersCommand extends ClusterCommand {
      * stopped member is shown with the instances that it last had.
      */
     private static List<String> names(
-            Member member, RecentlyEndedInstances recentlyEnded, List<Site> sites) {
+            Member member, RecentlyTerminatedInstances recentlyTerminated, List<Site> sites) {
         boolean isNameless = !member.status().isLive() && member.instances().isEmpty();
         List<Instance> instances =
-                isNameless ? recentlyEnded.ofNode(member.id()) : member.instances();
+                isNameless ? recentlyTerminated.ofNode(member.id()) : member.instances();
         List<String> names = new ArrayList<>(instances.stream().map(Instance::name).toList());
         List<String> linked =
                 sites.stream()
@@ -76,12 +76,12 @@ final class MembersCommand extends ClusterCommand {
                                                 .anyMatch(link -> link.node().equals(member.id())))
                         .map(Site::name)
                         .toList();
-        long held =
-                member.held().stream()
-                        .filter(it -> !it.isWithdrawn() && it.instance().site().isEmpty())
+        long external =
+                member.externalInstances().stream()
+                        .filter(it -> !it.isDeregistered() && it.instance().site().isEmpty())
                         .count();
-        if (held > 0 && member.status().isLive()) {
-            names.add("(holds " + held + ")");
+        if (external > 0 && member.status().isLive()) {
+            names.add("(" + external + " external)");
         }
         if (!linked.isEmpty()) {
             names.add("(link to " + Answer.names(linked) + ")");

@@ -2,7 +2,7 @@ package io.gossipdiscovery.cli.internal.command;
 
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
-import io.gossipdiscovery.internal.report.Query;
+import io.gossipdiscovery.internal.report.ReadOnlyRequest;
 import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
@@ -98,7 +98,7 @@ final class ReachCommand extends ClusterCommand {
                 nodes,
                 (reader, node) -> {
                     Map<Address, MemberTraffic> reports = new HashMap<>();
-                    reader.query(node, new Query.Traffic())
+                    reader.request(node, new ReadOnlyRequest.Traffic())
                             .forEach(it -> reports.put(it.member().address(), it));
                     return new Snapshot(System.nanoTime(), reports);
                 });

@@ -3,11 +3,11 @@ package io.gossipdiscovery.cli.internal.command;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
-import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
+import io.gossipdiscovery.cli.internal.RecentlyTerminatedInstances;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
-import io.gossipdiscovery.internal.report.EndedInstance;
-import io.gossipdiscovery.internal.report.Query;
+import io.gossipdiscovery.internal.report.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.TerminatedInstance;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -28,13 +28,13 @@ import java.util.stream.Collectors;
 final class ServiceExplanation {
     private final String service;
     private final ClusterView view;
-    private final RecentlyEndedInstances recentlyEnded;
+    private final RecentlyTerminatedInstances recentlyTerminated;
 
     /**
      * Maps the address of each node that answered to the live instances of the service that it
      * would call.
      */
-    private final SortedMap<Address, List<CatalogEntry>> routes;
+    private final SortedMap<Address, List<CatalogEntry>> selections;
 
     /** The instances that would get calls, but to which a caller could not connect. */
     private final List<Instance> unreachable;
@@ -42,27 +42,28 @@ final class ServiceExplanation {
     ServiceExplanation(
             ClusterClient cluster,
             ClusterView view,
-            RecentlyEndedInstances recentlyEnded,
+            RecentlyTerminatedInstances recentlyTerminated,
             String service)
             throws InterruptedException {
         this.service = service;
         this.view = view;
-        this.recentlyEnded = recentlyEnded;
-        Query.Routes query = new Query.Routes(Optional.of(service));
-        routes =
+        this.recentlyTerminated = recentlyTerminated;
+        ReadOnlyRequest.Selections request = new ReadOnlyRequest.Selections(Optional.of(service));
+        selections =
                 cluster.ask(
                         view.live(),
                         (reader, node) ->
                                 ClusterView.replying(
-                                        reader.query(node, query).catalog().route(service)));
+                                        reader.request(node, request).catalog().select(service)));
         List<CatalogEntry> called =
-                routes.values().stream().flatMap(List::stream).distinct().toList();
+                selections.values().stream().flatMap(List::stream).distinct().toList();
         Set<Address> owners =
                 called.stream().map(it -> it.node().address()).collect(Collectors.toSet());
         Map<Address, List<Instance.Key>> reports =
                 cluster.ask(
                         owners,
-                        (reader, node) -> reader.query(node, new Query.Report()).unreachable());
+                        (reader, node) ->
+                                reader.request(node, new ReadOnlyRequest.Report()).unreachable());
         unreachable =
                 called.stream()
                         .filter(
@@ -76,17 +77,19 @@ final class ServiceExplanation {
 
     Answer answer() {
         List<String> without =
-                routes.keySet().stream()
-                        .filter(node -> routes.getOrDefault(node, List.of()).isEmpty())
+                selections.keySet().stream()
+                        .filter(node -> selections.getOrDefault(node, List.of()).isEmpty())
                         .map(Address::toString)
                         .toList();
         List<String> silent =
                 view.live().stream()
-                        .filter(node -> !routes.containsKey(node))
+                        .filter(node -> !selections.containsKey(node))
                         .map(Address::toString)
                         .toList();
-        boolean isYes = !routes.isEmpty() && routes.values().stream().allMatch(this::hasReachable);
-        Table table = ServicesCommand.table(view.catalog(), recentlyEnded, List.of(service), true);
+        boolean isYes =
+                !selections.isEmpty() && selections.values().stream().allMatch(this::hasReachable);
+        Table table =
+                ServicesCommand.table(view.catalog(), recentlyTerminated, List.of(service), true);
 
         List<String> text = new ArrayList<>(headline(without));
         ClusterView.failoverText(view.catalog(), service).ifPresent(text::add);
@@ -104,16 +107,16 @@ final class ServiceExplanation {
         return new Answer(isYes, data, text);
     }
 
-    private boolean hasReachable(List<CatalogEntry> route) {
-        return route.stream().anyMatch(entry -> !unreachable.contains(entry.instance()));
+    private boolean hasReachable(List<CatalogEntry> selection) {
+        return selection.stream().anyMatch(entry -> !unreachable.contains(entry.instance()));
     }
 
     private List<String> headline(List<String> without) {
-        if (!routes.isEmpty() && without.size() == routes.size()) {
+        if (!selections.isEmpty() && without.size() == selections.size()) {
             boolean isDown = ClusterView.isDown(view.catalog(), service);
             String text = isDown ? ClusterView.downText(view.catalog(), service) : service;
             return List.of(
-                    view.catalog().route(service).isLastResort()
+                    view.catalog().select(service).isLastResort()
                             ? "No instance of "
                                     + service
                                     + " is confirmed to be running. Calls go to the last known ones."
@@ -121,7 +124,7 @@ final class ServiceExplanation {
         }
         String count =
                 "%d of %d nodes would call %s."
-                        .formatted(routes.size() - without.size(), view.live().size(), service);
+                        .formatted(selections.size() - without.size(), view.live().size(), service);
         return without.isEmpty()
                 ? List.of(count)
                 : List.of(
@@ -141,8 +144,8 @@ final class ServiceExplanation {
             text.add(
                     "If one application does not reach it, open /actuator/gossip there. It shows"
                             + " that application's filters and failed calls.");
-        } else if (recentlyEnded.ofService(service).stream()
-                .map(EndedInstance::evidence)
+        } else if (recentlyTerminated.ofService(service).stream()
+                .map(TerminatedInstance::evidence)
                 .anyMatch(FailureEvidence.NO_REPLY::equals)) {
             text.add("A node that gave no reply may still run behind a firewall. See: reach");
         }

@@ -3,13 +3,13 @@ package io.gossipdiscovery.cli.internal.command;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
-import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
+import io.gossipdiscovery.cli.internal.RecentlyTerminatedInstances;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.internal.catalog.ClientView;
-import io.gossipdiscovery.internal.report.EndedInstance;
+import io.gossipdiscovery.internal.report.TerminatedInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
 
@@ -51,18 +51,20 @@ final class ServicesCommand extends ClusterCommand {
     @Override
     Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
         ClusterView view = cluster.view();
-        RecentlyEndedInstances recentlyEnded = RecentlyEndedInstances.of(cluster, view);
+        RecentlyTerminatedInstances recentlyTerminated =
+                RecentlyTerminatedInstances.of(cluster, view);
         Catalog catalog = view.catalog();
-        SortedSet<String> known = recentlyEnded.services(view);
+        SortedSet<String> known = recentlyTerminated.services(view);
         if (service.isEmpty()) {
-            return listAll(catalog, recentlyEnded, known).with(view.problems(PROBLEMS::contains));
+            return listAll(catalog, recentlyTerminated, known)
+                    .with(view.problems(PROBLEMS::contains));
         }
         if (!known.contains(service) && catalog.all(service).isEmpty()) {
             return Answer.unknown("No service is called " + service + ".", service, known);
         }
         String name = known.contains(service) ? known.tailSet(service).first() : service;
-        Answer list = list(catalog, recentlyEnded, List.of(name), true);
-        boolean isCalled = ClusterView.isCalledHere(catalog.route(service));
+        Answer list = list(catalog, recentlyTerminated, List.of(name), true);
+        boolean isCalled = ClusterView.isCalledHere(catalog.select(service));
         return new Answer(isCalled, list.data(), list.text());
     }
 
@@ -71,16 +73,18 @@ final class ServicesCommand extends ClusterCommand {
      * omitted.
      */
     static Answer listAll(
-            Catalog catalog, RecentlyEndedInstances recentlyEnded, Collection<String> services) {
+            Catalog catalog,
+            RecentlyTerminatedInstances recentlyTerminated,
+            Collection<String> services) {
         List<String> own = new ArrayList<>();
         for (String service : services) {
             if (catalog.all(service).stream().anyMatch(it -> it.site().isEmpty())
-                    || !recentlyEnded.ofService(service).isEmpty()
+                    || !recentlyTerminated.ofService(service).isEmpty()
                     || catalog.all(service).isEmpty() && catalog.remote(service).isEmpty()) {
                 own.add(service);
             }
         }
-        Answer list = list(catalog, recentlyEnded, own, false);
+        Answer list = list(catalog, recentlyTerminated, own, false);
         List<String> text = new ArrayList<>(list.text());
         if (!catalog.sites().isEmpty()) {
             text.add("Instances of other sites are not listed. See: sites");
@@ -94,10 +98,10 @@ final class ServicesCommand extends ClusterCommand {
      */
     private static Answer list(
             Catalog catalog,
-            RecentlyEndedInstances recentlyEnded,
+            RecentlyTerminatedInstances recentlyTerminated,
             Collection<String> services,
             boolean withRemote) {
-        Table table = table(catalog, recentlyEnded, services, withRemote);
+        Table table = table(catalog, recentlyTerminated, services, withRemote);
         List<String> down =
                 services.stream().filter(it -> ClusterView.isDown(catalog, it)).toList();
         List<String> text = new ArrayList<>(table.text());
@@ -116,13 +120,13 @@ final class ServicesCommand extends ClusterCommand {
      */
     static Table table(
             Catalog catalog,
-            RecentlyEndedInstances recentlyEnded,
+            RecentlyTerminatedInstances recentlyTerminated,
             Collection<String> services,
             boolean withRemote) {
         Table table =
                 new Table("service", "instance", "address", "status", "version", "node", "called");
         for (String service : services) {
-            Route route = catalog.route(service);
+            Selection selection = catalog.select(service);
             List<CatalogEntry> entries = new ArrayList<>(catalog.all(service));
             entries.addAll(withRemote ? catalog.remote(service) : List.of());
             for (CatalogEntry it : entries) {
@@ -132,11 +136,11 @@ final class ServicesCommand extends ClusterCommand {
                         it.instance(),
                         where(it),
                         ClusterView.status(it),
-                        called(route, it));
+                        called(selection, it));
             }
             if (ClusterView.isDown(catalog, service)) {
-                for (EndedInstance it :
-                        recentlyEnded.ofService(service).stream().limit(MAX_ENDED).toList()) {
+                for (TerminatedInstance it :
+                        recentlyTerminated.ofService(service).stream().limit(MAX_ENDED).toList()) {
                     if (entries.stream()
                             .noneMatch(kept -> kept.instance().key().equals(it.instance().key()))) {
                         add(
@@ -144,8 +148,8 @@ final class ServicesCommand extends ClusterCommand {
                                 service,
                                 it.instance(),
                                 it.node().address().toString(),
-                                RecentlyEndedInstances.status(it),
-                                "no: it " + RecentlyEndedInstances.how(it));
+                                RecentlyTerminatedInstances.status(it),
+                                "no: it " + RecentlyTerminatedInstances.how(it));
                     }
                 }
             }
@@ -158,7 +162,7 @@ final class ServicesCommand extends ClusterCommand {
                 entry.instanceCount() > 1 ? ", ingress of at least " + entry.instanceCount() : "";
         return entry.site()
                 .map(site -> "site " + site + behind)
-                .orElse((entry.isHeld() ? "held by " : "") + entry.node().address());
+                .orElse((entry.isExternal() ? "registered by " : "") + entry.node().address());
     }
 
     private static void add(
@@ -179,15 +183,15 @@ final class ServicesCommand extends ClusterCommand {
                 called);
     }
 
-    static String called(Route route, CatalogEntry entry) {
+    static String called(Selection selection, CatalogEntry entry) {
         InstanceState reason =
-                route.leftOut().getOrDefault(entry, route.remoteLeftOut().get(entry));
+                selection.leftOut().getOrDefault(entry, selection.remoteLeftOut().get(entry));
         if (reason != null) {
             return "no: " + reason.text();
         }
         if (entry.state().mayHaveStopped()) {
             return "yes, but " + entry.state().text();
         }
-        return route.isLastResort() ? "yes: there is no better one" : "yes";
+        return selection.isLastResort() ? "yes: there is no better one" : "yes";
     }
 }

@@ -4,7 +4,7 @@ import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.internal.report.NodeReport;
-import io.gossipdiscovery.internal.report.Query;
+import io.gossipdiscovery.internal.report.ReadOnlyRequest;
 import io.gossipdiscovery.internal.report.SettingsComparison;
 import io.gossipdiscovery.model.Address;
 
@@ -29,7 +29,9 @@ final class SettingsCommand extends ClusterCommand {
 
     static Answer compare(ClusterClient cluster, ClusterView view) throws InterruptedException {
         SortedMap<String, NodeReport> answers = new TreeMap<>();
-        cluster.ask(view.live(), (reader, node) -> reader.query(node, new Query.Report()))
+        cluster.ask(
+                        view.live(),
+                        (reader, node) -> reader.request(node, new ReadOnlyRequest.Report()))
                 .forEach((node, report) -> answers.put(node.toString(), report));
         List<String> missing =
                 view.live().stream()

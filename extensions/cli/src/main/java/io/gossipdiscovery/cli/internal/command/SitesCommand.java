@@ -129,7 +129,7 @@ final class SitesCommand extends ClusterCommand {
         Map<String, Double> shares = new LinkedHashMap<>();
         for (String imported : site.services()) {
             String service = catalog.all(imported).get(0).instance().service();
-            catalog.route(service)
+            catalog.select(service)
                     .failover()
                     .map(it -> it.shares().get(site.name()))
                     .ifPresent(share -> shares.put(service, share));

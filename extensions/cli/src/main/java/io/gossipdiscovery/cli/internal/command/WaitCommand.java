@@ -1,12 +1,12 @@
 package io.gossipdiscovery.cli.internal.command;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
-import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
-import io.gossipdiscovery.internal.report.NodeRoutes;
-import io.gossipdiscovery.internal.report.Query;
+import io.gossipdiscovery.cli.internal.RecentlyTerminatedInstances;
+import io.gossipdiscovery.internal.report.NodeSelections;
+import io.gossipdiscovery.internal.report.ReadOnlyRequest;
 import io.gossipdiscovery.model.Address;
 
 import picocli.CommandLine.Command;
@@ -91,18 +91,19 @@ final class WaitCommand extends ClusterCommand {
             throws ClusterClient.NoAnswerException, InterruptedException {
         ClusterView first = cluster.view(Optional.of(service));
         List<Address> callers = seenBy == SeenBy.ALL ? first.live() : List.of(first.node());
-        Query.Routes query = new Query.Routes(Optional.of(service));
-        Map<Address, NodeRoutes> views =
+        ReadOnlyRequest.Selections request = new ReadOnlyRequest.Selections(Optional.of(service));
+        Map<Address, NodeSelections> views =
                 seenBy == SeenBy.ALL
-                        ? cluster.ask(callers, (reader, node) -> reader.query(node, query))
+                        ? cluster.ask(callers, (reader, node) -> reader.request(node, request))
                         : Map.of(
                                 first.node(),
-                                NodeRoutes.of(first.members(), first.catalog(), query.service()));
+                                NodeSelections.of(
+                                        first.members(), first.catalog(), request.service()));
         Map<String, Object> data = new TreeMap<>();
         List<String> text = new ArrayList<>();
         Map<Long, List<String>> byCount = new TreeMap<>();
         for (Address caller : callers) {
-            NodeRoutes view = views.get(caller);
+            NodeSelections view = views.get(caller);
             long count = view == null ? 0 : count(view);
             data.put(caller.toString(), count);
             if (view == null) {
@@ -114,7 +115,8 @@ final class WaitCommand extends ClusterCommand {
             }
         }
         if (isLast && !byCount.isEmpty() && views.values().stream().noneMatch(this::knowsService)) {
-            SortedSet<String> known = RecentlyEndedInstances.of(cluster, first).services(first);
+            SortedSet<String> known =
+                    RecentlyTerminatedInstances.of(cluster, first).services(first);
             text.add(
                     known.contains(service)
                             ? "No node knows an instance of "
@@ -150,7 +152,7 @@ final class WaitCommand extends ClusterCommand {
         return new Answer(isYes, data, text);
     }
 
-    private boolean knowsService(NodeRoutes view) {
+    private boolean knowsService(NodeSelections view) {
         return !view.catalog().all(service).isEmpty();
     }
 
@@ -158,11 +160,11 @@ final class WaitCommand extends ClusterCommand {
      * Returns how many healthy instances of the service a node calls. Instances that get calls only
      * as a last resort or by failover do not count.
      */
-    private long count(NodeRoutes view) {
-        Route route = view.catalog().route(service);
-        return route.isLastResort() || route.failover().isPresent()
+    private long count(NodeSelections view) {
+        Selection selection = view.catalog().select(service);
+        return selection.isLastResort() || selection.failover().isPresent()
                 ? 0
-                : route.entries().stream()
+                : selection.entries().stream()
                         .filter(it -> version.isEmpty() || version.equals(it.instance().version()))
                         .mapToLong(CatalogEntry::instanceCount)
                         .sum();

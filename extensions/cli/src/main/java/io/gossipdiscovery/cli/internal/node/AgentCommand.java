@@ -59,8 +59,8 @@ public final class AgentCommand implements Callable<Integer> {
     private static final String PORT = "[HOST:]PORT";
 
     /**
-     * Maximum time to wait until all nodes know that a service drains or is withdrawn. After that,
-     * the agent continues to stop.
+     * Maximum time to wait until all nodes know that a service drains or is deregistered. After
+     * that, the agent continues to stop.
      */
     private static final Duration TELL_ALL = Duration.ofSeconds(2);
 
@@ -263,7 +263,7 @@ public final class AgentCommand implements Callable<Integer> {
             HeapShrinker.keep();
             signals.acquire();
             // The bridge and the links are still open, so that their clients learn of the drain.
-            drainAndWithdraw(node, fixed, signals);
+            drainAndDeregister(node, fixed, signals);
         } finally {
             if (links != null) {
                 links.close();
@@ -280,7 +280,7 @@ public final class AgentCommand implements Callable<Integer> {
      * Moves callers away from the services on this machine, and then removes these services. A
      * further signal ends the wait for the last calls.
      */
-    private void drainAndWithdraw(
+    private void drainAndDeregister(
             RunningNode node, List<FixedAddressService> fixed, Semaphore signals)
             throws InterruptedException {
         boolean isDraining = false;
@@ -291,11 +291,11 @@ public final class AgentCommand implements Callable<Integer> {
             tellAll(node);
             signals.tryAcquire(Math.round(drainSeconds * 1000), TimeUnit.MILLISECONDS);
         }
-        boolean isWithdrawn = false;
+        boolean isDeregistered = false;
         for (FixedAddressService service : fixed) {
-            isWithdrawn |= service.withdraw();
+            isDeregistered |= service.deregister();
         }
-        if (isWithdrawn) {
+        if (isDeregistered) {
             tellAll(node);
         }
     }

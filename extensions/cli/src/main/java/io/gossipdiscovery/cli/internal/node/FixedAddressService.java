@@ -6,7 +6,7 @@ import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 
@@ -21,19 +21,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A service at a fixed address that is announced by an agent (a node run from the command line).
- * The agent announces the service while its port accepts connections. If there are several agents,
+ * A service at a fixed address that is registered by an agent (a node run from the command line).
+ * The agent registers the service while its port accepts connections. If there are several agents,
  * the service stays listed as long as one of them can connect. A service on the agent's own machine
  * can also have a health check, and is drained when the agent stops. Thread-safe.
  */
 final class FixedAddressService {
 
     /**
-     * If a service on another machine stops answering, the agent announces it as unreachable for
-     * this many failed probes, and then drops it. In the meantime, every node checks the service's
-     * port for itself, in case only the agent's network is at fault.
+     * If a service on another machine stops answering, the agent reports it as unreachable for this
+     * many failed probes, and then drops it. In the meantime, every node checks the service's port
+     * for itself, in case only the agent's network is at fault.
      */
-    private static final int DOUBTED_PROBES = 2;
+    private static final int UNREACHABLE_PROBES = 2;
 
     private static final Logger log = BackgroundLog.getLogger(FixedAddressService.class);
     private static final Pattern OPTION =
@@ -41,17 +41,17 @@ final class FixedAddressService {
 
     private final RunningNode node;
     private volatile Instance instance;
-    private final Holding holding;
+    private final ExternalState state;
     private final @Nullable HttpHealthCheck health;
     private int silent;
-    private int doubts;
+    private int failedProbes;
     private boolean isStopped;
 
     /** The status that was logged last: UNKNOWN while the port is closed, and null at the start. */
     private @Nullable InstanceStatus logged;
 
     /**
-     * Checks the options without announcing the service yet.
+     * Checks the options without registering the service yet.
      *
      * @throws IllegalArgumentException if an option is wrong
      */
@@ -81,12 +81,12 @@ final class FixedAddressService {
         String host = given != null ? given : node.self().address().host();
         int port = Integer.parseInt(parts.group(4));
         this.node = node;
-        holding = given != null ? Holding.ELSEWHERE : Holding.BESIDE;
+        state = given != null ? ExternalState.ELSEWHERE : ExternalState.BESIDE;
         String id = parts.group(1) + "-" + host.replace(':', '-') + "-" + port;
         // A service on this machine inherits the node's labels, such as the zone.
         Map<String, String> metadata =
                 new HashMap<>(
-                        holding == Holding.BESIDE
+                        state == ExternalState.BESIDE
                                 ? node.diagnostics().config().labels()
                                 : Map.of());
         metadata.putAll(options.metadata());
@@ -119,16 +119,17 @@ final class FixedAddressService {
     }
 
     /**
-     * Returns whether the service has been announced, but does not appear in the local catalog yet.
+     * Returns whether the service has been registered, but does not appear in the local catalog
+     * yet.
      */
     boolean isOnItsWay() {
-        return isHeld() && listed().isEmpty();
+        return isExternal() && listed().isEmpty();
     }
 
     /**
-     * Opens a test connection to the service, and announces the service if that succeeds. If
-     * connections are refused or keep timing out, this node eventually stops announcing it. While
-     * its health check fails, the service is announced as DOWN. This method blocks.
+     * Opens a test connection to the service, and registers the service if that succeeds. If
+     * connections are refused or keep timing out, this node eventually stops registering it. While
+     * its health check fails, the service is registered as DOWN. This method blocks.
      */
     void probe() {
         followNodeAddress();
@@ -142,24 +143,24 @@ final class FixedAddressService {
 
     private synchronized void followNodeAddress() {
         String nodeHost = node.self().address().host();
-        if (!isStopped && holding == Holding.BESIDE && !instance.host().equals(nodeHost)) {
-            node.held().release(instance.key());
+        if (!isStopped && state == ExternalState.BESIDE && !instance.host().equals(nodeHost)) {
+            node.externalInstances().release(instance.key());
             instance = instance.withHost(nodeHost);
         }
     }
 
     /**
-     * Ignores all further checks. If this agent announces the service as UP and it runs on this
-     * machine, it is announced as DRAINING, so that callers move to other instances.
+     * Ignores all further checks. If this agent registers the service as UP and it runs on this
+     * machine, it is registered as DRAINING, so that callers move to other instances.
      *
      * @return whether the service is now draining
      */
     synchronized boolean drain() {
         isStopped = true;
-        if (!isHeldBeside() || instance.status() != InstanceStatus.UP) {
+        if (!isExternalBeside() || instance.status() != InstanceStatus.UP) {
             return false;
         }
-        node.held().hold(instance.withStatus(InstanceStatus.DRAINING), holding);
+        node.externalInstances().register(instance.withStatus(InstanceStatus.DRAINING), state);
         log.info(
                 "This agent drains {} at {}:{}",
                 instance.service(),
@@ -172,22 +173,22 @@ final class FixedAddressService {
      * Removes the service from all catalogs if it runs on this machine. A service on another
      * machine does not stop with the agent, so it stays listed.
      *
-     * @return whether the service was withdrawn
+     * @return whether the service was deregistered
      */
-    synchronized boolean withdraw() {
-        if (!isHeldBeside()) {
+    synchronized boolean deregister() {
+        if (!isExternalBeside()) {
             return false;
         }
-        node.held().withdraw(instance.key());
+        node.externalInstances().deregister(instance.key());
         return true;
     }
 
-    private boolean isHeldBeside() {
-        return holding == Holding.BESIDE && isHeld();
+    private boolean isExternalBeside() {
+        return state == ExternalState.BESIDE && isExternal();
     }
 
-    private boolean isHeld() {
-        return node.held().get(instance.key()).isPresent();
+    private boolean isExternal() {
+        return node.externalInstances().get(instance.key()).isPresent();
     }
 
     void update(TcpProbe.Result result) {
@@ -202,21 +203,21 @@ final class FixedAddressService {
                 result == TcpProbe.Result.NO_REPLY || result == TcpProbe.Result.LOCAL_ERROR;
         silent = isSilent ? Math.min(silent + 1, TcpProbe.MAX_SILENT) : 0;
         if (result == TcpProbe.Result.ACCEPTED) {
-            hold(healthFailure);
+            register(healthFailure);
         } else if (result == TcpProbe.Result.REFUSED || silent == TcpProbe.MAX_SILENT) {
             release(result == TcpProbe.Result.REFUSED ? "refuses connections" : "does not reply");
         }
     }
 
-    private void hold(Optional<String> healthFailure) {
-        doubts = 0;
+    private void register(Optional<String> healthFailure) {
+        failedProbes = 0;
         instance =
                 instance.withStatus(
                         healthFailure.isEmpty() ? InstanceStatus.UP : InstanceStatus.DOWN);
-        // Announce the instance, unless another node already announces it with different
-        // attributes. The two nodes would otherwise keep overwriting each other's announcement.
-        if (isHeld() || listed().filter(it -> it.isAnnounced() && !isEqual(it)).isEmpty()) {
-            node.held().hold(instance, holding);
+        // Register the instance, unless another node already has registered it with different
+        // attributes. The two nodes would otherwise keep overwriting each other's registration.
+        if (isExternal() || listed().filter(it -> it.isRegistered() && !isEqual(it)).isEmpty()) {
+            node.externalInstances().register(instance, state);
         }
         if (logged != instance.status() && healthFailure.isEmpty()) {
             log.info(
@@ -236,16 +237,21 @@ final class FixedAddressService {
     }
 
     private void release(String reason) {
-        if (holding == Holding.ELSEWHERE && isHeld() && doubts++ < DOUBTED_PROBES) {
-            node.held().hold(instance, Holding.UNREACHABLE);
+        if (state == ExternalState.ELSEWHERE
+                && isExternal()
+                && failedProbes++ < UNREACHABLE_PROBES) {
+            node.externalInstances().register(instance, ExternalState.UNREACHABLE);
         } else {
-            node.held().release(instance.key());
+            node.externalInstances().release(instance.key());
         }
-        if (listed().filter(it -> !it.isAnnounced() && holdingOf(it) != Holding.UNREACHABLE)
+        if (listed().filter(
+                        it ->
+                                !it.isRegistered()
+                                        && externalStateOf(it) != ExternalState.UNREACHABLE)
                 .isPresent()) {
             // Neither this node nor any other running node can reach the service, so remove it from
             // all catalogs.
-            node.held().withdraw(instance.key());
+            node.externalInstances().deregister(instance.key());
         }
         if (logged != InstanceStatus.UNKNOWN) {
             log.warn(
@@ -260,17 +266,18 @@ final class FixedAddressService {
 
     private boolean isEqual(CatalogEntry entry) {
         return entry.instance().equals(instance)
-                && entry.isHeld()
-                && (holdingOf(entry) == Holding.BESIDE) == (holding == Holding.BESIDE);
+                && entry.isExternal()
+                && (externalStateOf(entry) == ExternalState.BESIDE)
+                        == (state == ExternalState.BESIDE);
     }
 
-    private static Holding holdingOf(CatalogEntry entry) {
-        return entry.hold().orElseThrow().holding();
+    private static ExternalState externalStateOf(CatalogEntry entry) {
+        return entry.external().orElseThrow().state();
     }
 
     private Optional<CatalogEntry> listed() {
         return node.catalog().all(instance.service()).stream()
-                .filter(it -> it.isAnnounced() || it.isHeld())
+                .filter(it -> it.isRegistered() || it.isExternal())
                 .filter(it -> it.instance().id().equals(instance.id()))
                 .findFirst();
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * The command line options for the services that an agent announces. Options that belong to one
+ * The command line options for the services that an agent registers. Options that belong to one
  * service, such as {@code --tag}, apply to the preceding {@code --service}.
  */
 final class ServiceOptions {

@@ -94,13 +94,13 @@ class AgentIT {
     @Test
     void anAgentListsItsServicesAndLeavesThoseOfOtherMachinesBehind() throws Exception {
         start("agent --consul 0 --dns 0 --zone a --service db=127.0.0.1:5432 --no-probe d*");
-        await(() -> caller.route("db").instances().size() == 1);
+        await(() -> caller.select("db").instances().size() == 1);
 
         signal("TERM");
 
         assertThat(gossip.waitFor()).isZero();
         awaitLeft();
-        await(() -> caller.catalog().all("db").stream().anyMatch(entry -> !entry.isAnnounced()));
+        await(() -> caller.catalog().all("db").stream().anyMatch(entry -> !entry.isRegistered()));
         assertThat(folder.resolve("log"))
                 .content()
                 .contains("INFO gossip: The bridge serves consul at 127.0.0.1:")
@@ -132,11 +132,11 @@ class AgentIT {
             LinkNode links =
                     LinkNode.start(us, SiteSettings.parse(Map.of("name", "us"), List.of(link)));
             try (links) {
-                await(() -> us.route("db--eu").instances().size() == 1);
+                await(() -> us.select("db--eu").instances().size() == 1);
             }
         }
-        await(() -> caller.route("db").instances().size() == 1);
-        assertThat(caller.route("db").instances().get(0).metadata());
+        await(() -> caller.select("db").instances().size() == 1);
+        assertThat(caller.select("db").instances().get(0).metadata());
     }
 
     @Test

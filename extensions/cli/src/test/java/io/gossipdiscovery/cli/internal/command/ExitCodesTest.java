@@ -34,7 +34,7 @@ class ExitCodesTest {
     void aProblemOfABridge(ProblemKind kind, String words, int codeOfServices) {
         GossipDiscovery bridge = cluster.start("edge", "");
 
-        bridge.held().announce(kind, Optional.of("Some detail."));
+        bridge.externalInstances().announce(kind, Optional.of("Some detail."));
 
         awaitProblems(1);
         Result members = cluster.run("members");
@@ -43,7 +43,7 @@ class ExitCodesTest {
         assertThat(cluster.run("members", "--json").out()).contains("\"problems\":[\"bridge ");
         assertThat(cluster.run("services").code()).isEqualTo(codeOfServices);
 
-        bridge.held().announce(kind, Optional.empty());
+        bridge.externalInstances().announce(kind, Optional.empty());
 
         awaitProblems(0);
         assertThat(cluster.run("members").code()).isZero();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonParser;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.cli.internal.RecentlyEndedInstances;
+import io.gossipdiscovery.cli.internal.RecentlyTerminatedInstances;
 import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
@@ -118,7 +118,7 @@ class OutageTest {
 
         Answer answer =
                 ServicesCommand.listAll(
-                        catalog, new RecentlyEndedInstances(List.of()), catalog.services());
+                        catalog, new RecentlyTerminatedInstances(List.of()), catalog.services());
 
         assertThat(answer.isYes()).isFalse();
         assertThat(answer.text())
@@ -167,8 +167,8 @@ class OutageTest {
             stock.register(instance.withStatus(InstanceStatus.DOWN));
             TestCluster.await(
                     () ->
-                            caller.route("stock").instances().isEmpty()
-                                    && stock.route("stock").instances().isEmpty());
+                            caller.select("stock").instances().isEmpty()
+                                    && stock.select("stock").instances().isEmpty());
             Result down = other.run("explain", "stock");
             assertThat(down.code()).isEqualTo(1);
             assertThat(down.out())

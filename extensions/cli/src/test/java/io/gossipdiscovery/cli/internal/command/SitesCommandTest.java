@@ -6,7 +6,7 @@ import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.command.DiffCommand.Difference;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.SiteLink.State;
@@ -32,9 +32,9 @@ class SitesCommandTest {
         link = cluster.start("edge", "");
         announce(State.CONNECTING, "");
         for (int i = 1; i <= 3; i++) {
-            hold("orders", "orders-" + i, i, new Instance.Remote("us", false, true, 0));
+            register("orders", "orders-" + i, i, new Instance.Remote("us", false, true, 0));
         }
-        hold("ledger", "ingress", 4, new Instance.Remote("us", true, false, 5));
+        register("ledger", "ingress", 4, new Instance.Remote("us", true, false, 5));
         announce(State.LINKED, "");
     }
 
@@ -54,7 +54,9 @@ class SitesCommandTest {
                 "us: only one link node works");
         assertResult(cluster.run("sites", "us"), 0, "Imported: orders--us");
         assertResult(cluster.run("sites", "ap"), 1, "No other site is called ap.");
-        assertThat(cluster.run("members").out()).contains("(link to us)").doesNotContain("holds");
+        assertThat(cluster.run("members").out())
+                .contains("(link to us)")
+                .doesNotContain("external");
 
         announce(State.LINKED, "us does not export stock");
         assertResult(
@@ -106,7 +108,7 @@ class SitesCommandTest {
 
     @Test
     void drainedSitesAreShownAndAreNoProblem() {
-        hold("orders", "orders-2", 2, new Instance.Remote("us", true, true, 0, 0));
+        register("orders", "orders-2", 2, new Instance.Remote("us", true, true, 0, 0));
         SiteLink report =
                 new SiteLink("eu", "us", 0, State.LINKED, Instant.EPOCH, Duration.ZERO, "", 30);
         announce(report);
@@ -137,9 +139,9 @@ class SitesCommandTest {
         return new ClusterView(orders.self().address(), orders.members(), orders.catalog()).facts();
     }
 
-    private void hold(String service, String id, int host, Instance.Remote remote) {
+    private void register(String service, String id, int host, Instance.Remote remote) {
         Instance instance = Instance.of(service, id, "10.9.0." + host, 80).withRemote(remote);
-        link.held().hold(instance, Holding.ELSEWHERE);
+        link.externalInstances().register(instance, ExternalState.ELSEWHERE);
     }
 
     private void announce(State state, String problem) {
@@ -148,7 +150,7 @@ class SitesCommandTest {
     }
 
     private void announce(SiteLink report) {
-        link.held().announce(report);
+        link.externalInstances().announce(report);
         TestCluster.await(
                 () -> orders.members().stream().anyMatch(it -> it.links().contains(report)));
     }

@@ -7,7 +7,7 @@ import com.google.gson.JsonParser;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
 import io.gossipdiscovery.internal.report.MemberDetails;
 import io.gossipdiscovery.internal.report.NodeReport;
-import io.gossipdiscovery.internal.report.Query;
+import io.gossipdiscovery.internal.report.ReadOnlyRequest;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.PacketReader;
@@ -155,7 +155,7 @@ class TerminalTest {
         Message answer =
                 request.message() instanceof Message.ViewRequest && !sendsOnlyDetails
                         ? new Message.View(0, true)
-                        : new Message.QueryReply(0, true, hostileAnswer(request.message()));
+                        : new Message.ReadResponse(0, true, hostileAnswer(request.message()));
         PacketWriter writer = new PacketWriter("test", 4096);
         int version = versions.highestCommon(request.header().spoken());
         writer.begin(
@@ -164,21 +164,21 @@ class TerminalTest {
         return writer.finish();
     }
 
-    private byte[] hostileAnswer(Message request) {
-        Query<?> query =
-                request instanceof Message.Query it
-                        ? Query.decode(it.content()).orElseThrow()
+    private byte[] hostileAnswer(Message message) {
+        ReadOnlyRequest<?> request =
+                message instanceof Message.ReadRequest it
+                        ? ReadOnlyRequest.decode(it.content()).orElseThrow()
                         : null;
-        if (query instanceof Query.Details it) {
+        if (request instanceof ReadOnlyRequest.Details it) {
             MemberDetails.Step step = new MemberDetails.Step(Instant.EPOCH, false, HOSTILE);
-            return it.encodeAnswer(
+            return it.encodeResponse(
                     Optional.of(new MemberDetails(node, MemberStatus.ALIVE, List.of(step))));
         }
-        if (query instanceof Query.Routes it && !sendsOnlyDetails) {
-            return it.encodeAnswer(it.anyAnswer());
+        if (request instanceof ReadOnlyRequest.Selections it && !sendsOnlyDetails) {
+            return it.encodeResponse(it.anyResponse());
         }
-        if (query instanceof Query.Report it) {
-            return it.encodeAnswer(
+        if (request instanceof ReadOnlyRequest.Report it) {
+            return it.encodeResponse(
                     new NodeReport(
                             new TreeMap<>(Map.of("version", HOSTILE)),
                             List.of(),

@@ -91,20 +91,20 @@ class FixedAddressServiceTest {
         reaches.update(ACCEPTED);
         await(() -> listed(second).size() == 1);
         cutOff.update(ACCEPTED);
-        await(() -> first.members().stream().noneMatch(it -> it.held().isEmpty()));
+        await(() -> first.members().stream().noneMatch(it -> it.externalInstances().isEmpty()));
         assertThat(listed(first)).hasSize(1);
 
         cutOff.update(NO_REPLY);
         cutOff.update(NO_REPLY);
-        assertThat(second.held().all()).hasSize(1);
+        assertThat(second.externalInstances().all()).hasSize(1);
         IntStream.range(0, 3).forEach(i -> cutOff.update(NO_REPLY));
-        await(() -> first.members().stream().anyMatch(it -> it.held().isEmpty()));
+        await(() -> first.members().stream().anyMatch(it -> it.externalInstances().isEmpty()));
         assertThat(listed(first)).singleElement().matches(it -> it.state() == InstanceState.UP);
 
         reaches.update(REFUSED);
         await(() -> listed(second).stream().anyMatch(it -> it.state().mayHaveStopped()));
         IntStream.range(0, 2).forEach(i -> reaches.update(REFUSED));
-        await(() -> listed(second).stream().allMatch(entry -> !entry.isAnnounced()));
+        await(() -> listed(second).stream().allMatch(entry -> !entry.isRegistered()));
     }
 
     @Test
@@ -114,7 +114,7 @@ class FixedAddressServiceTest {
         earlier.update(ACCEPTED);
         await(() -> listed(second).size() == 1);
         NodeOptions.leave(first);
-        await(() -> listed(second).stream().anyMatch(entry -> !entry.isAnnounced()));
+        await(() -> listed(second).stream().anyMatch(entry -> !entry.isRegistered()));
 
         FixedAddressService service = service(second, DB);
         service.update(REFUSED);
@@ -162,31 +162,31 @@ class FixedAddressServiceTest {
                 answer.set(failure);
                 service.probe();
                 awaitStatus(InstanceStatus.DOWN);
-                assertThat(second.route("db").instances()).isEmpty();
+                assertThat(second.select("db").instances()).isEmpty();
             }
         } finally {
             server.stop(0);
         }
 
         assertThat(service.drain()).as("draining would make it a last resort").isFalse();
-        assertThat(service.withdraw()).isTrue();
+        assertThat(service.deregister()).isTrue();
         await(() -> listed(second).isEmpty());
     }
 
     @Test
-    void aLateCheckUndoesNeitherTheDrainNorTheWithdrawal() {
+    void aLateCheckUndoesNeitherTheDrainNorTheDeregistration() {
         FixedAddressService service = service(first, "db=5432");
         service.update(ACCEPTED);
 
         assertThat(service.drain()).isTrue();
         service.update(ACCEPTED);
-        assertThat(first.held().all())
+        assertThat(first.externalInstances().all())
                 .map(Instance::status)
                 .containsExactly(InstanceStatus.DRAINING);
 
-        service.withdraw();
+        service.deregister();
         service.update(ACCEPTED);
-        assertThat(first.held().all()).isEmpty();
+        assertThat(first.externalInstances().all()).isEmpty();
     }
 
     @Test
@@ -196,6 +196,6 @@ class FixedAddressServiceTest {
 
         service(second, DB).update(ACCEPTED);
 
-        assertThat(second.held().all()).isEmpty();
+        assertThat(second.externalInstances().all()).isEmpty();
     }
 }

@@ -3,8 +3,8 @@ package io.gossipdiscovery.sites.internal.exports;
 import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.model.HeldInstance;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalInstance;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
@@ -107,19 +107,19 @@ final class ExportReadiness {
                                 .noneMatch(it -> it.status().isLive() && it.links().isEmpty()))
                 && exported.stream()
                         .flatMap(it -> node.catalog().all(it).stream())
-                        .noneMatch(CatalogEntry::isAnnounced);
+                        .noneMatch(CatalogEntry::isRegistered);
     }
 
     /**
      * Returns whether this site seems to be a single-node setup, in which having no peers is
-     * normal. That is assumed if this node has a loopback address and announces at least one
+     * normal. That is assumed if this node has a loopback address and registers at least one
      * instance that is not imported from another site.
      */
     private boolean isSiteOfOneNode() {
         return node.self().address().isLoopback()
                 && Stream.concat(
                                 node.members().get(0).instances().stream(),
-                                node.held().all().stream())
+                                node.externalInstances().all().stream())
                         .anyMatch(it -> it.site().isEmpty());
     }
 
@@ -147,9 +147,9 @@ final class ExportReadiness {
     private static Stream<Instance> runningBeside(Member member) {
         return Stream.concat(
                 member.instances().stream(),
-                member.held().stream()
-                        .filter(it -> it.holding() == Holding.BESIDE && !it.isWithdrawn())
-                        .map(HeldInstance::instance));
+                member.externalInstances().stream()
+                        .filter(it -> it.state() == ExternalState.BESIDE && !it.isDeregistered())
+                        .map(ExternalInstance::instance));
     }
 
     /**

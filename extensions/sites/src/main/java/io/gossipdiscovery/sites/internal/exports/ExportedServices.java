@@ -2,7 +2,7 @@ package io.gossipdiscovery.sites.internal.exports;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.Route;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.Instance;
@@ -58,10 +58,13 @@ final class ExportedServices {
             List<String> services,
             int callable) {}
 
-    private record Service(Route route, List<InstanceGroups.Entry> entries, int bytes) {}
+    private record Service(Selection selection, List<InstanceGroups.Entry> entries, int bytes) {}
 
     private record Cached(
-            Catalog catalog, List<Route> routes, InstanceGroups groups, List<String> tooLarge) {}
+            Catalog catalog,
+            List<Selection> selections,
+            InstanceGroups groups,
+            List<String> tooLarge) {}
 
     ExportedServices(SiteSettings settings, int weight) {
         this.weight = weight;
@@ -82,15 +85,16 @@ final class ExportedServices {
         }
         Cached cached = cache.get(allowed);
         if (cached == null || cached.catalog != catalog) {
-            List<Route> routes = allowed.stream().map(it -> router.route(catalog, it)).toList();
+            List<Selection> selections =
+                    allowed.stream().map(it -> router.select(catalog, it)).toList();
             cached =
-                    cached != null && cached.routes.equals(routes)
-                            ? new Cached(catalog, routes, cached.groups, cached.tooLarge)
-                            : build(catalog, allowed, routes);
+                    cached != null && cached.selections.equals(selections)
+                            ? new Cached(catalog, selections, cached.groups, cached.tooLarge)
+                            : build(catalog, allowed, selections);
             cache.put(allowed, cached);
         }
         int callable =
-                cached.routes.stream()
+                cached.selections.stream()
                         .mapToInt(it -> it.isLastResort() ? 0 : it.entries().size())
                         .sum();
         return new Export(cached.groups, notExported, cached.tooLarge, allowed, callable);
@@ -108,15 +112,15 @@ final class ExportedServices {
                 .isPresent();
     }
 
-    private Cached build(Catalog catalog, List<String> names, List<Route> routes) {
+    private Cached build(Catalog catalog, List<String> names, List<Selection> selections) {
         List<InstanceGroups.Entry> entries = new ArrayList<>();
         List<String> tooLarge = new ArrayList<>();
         List<Map.Entry<String, Service>> bySize = new ArrayList<>();
         int bytes = 0;
         for (int i = 0; i < names.size(); i++) {
             Service service = services.get(names.get(i));
-            if (service == null || service.route != routes.get(i)) {
-                service = encode(routes.get(i));
+            if (service == null || service.selection != selections.get(i)) {
+                service = encode(selections.get(i));
                 services.put(names.get(i), service);
             }
             bySize.add(Map.entry(names.get(i), service));
@@ -134,7 +138,7 @@ final class ExportedServices {
                 bytes += service.bytes;
             }
         }
-        return new Cached(catalog, routes, InstanceGroups.of(entries), tooLarge);
+        return new Cached(catalog, selections, InstanceGroups.of(entries), tooLarge);
     }
 
     private static double partOfLink(Service service) {
@@ -143,15 +147,16 @@ final class ExportedServices {
                 (double) service.bytes / InstanceGroups.MAX_BYTES);
     }
 
-    private Service encode(Route route) {
-        InstanceStatus status = route.isLastResort() ? InstanceStatus.DRAINING : InstanceStatus.UP;
+    private Service encode(Selection selection) {
+        InstanceStatus status =
+                selection.isLastResort() ? InstanceStatus.DRAINING : InstanceStatus.UP;
         List<InstanceGroups.Entry> entries =
-                instances(route.entries())
+                instances(selection.entries())
                         .sorted(Comparator.comparing(Instance::id))
                         .map(it -> new InstanceGroups.Entry(withWeight(it).withStatus(status)))
                         .toList();
         return new Service(
-                route, entries, entries.stream().mapToInt(InstanceGroups.Entry::size).sum());
+                selection, entries, entries.stream().mapToInt(InstanceGroups.Entry::size).sum());
     }
 
     /**

@@ -134,7 +134,7 @@ public final class Exporter implements RequestHandler {
             throw PollFailure.OTHER_CERTIFICATE.refusal();
         }
         CompletableFuture<Response> answer = poll(open);
-        request.identifyParty("link-" + site);
+        request.identifyTenant("link-" + site);
         return answer;
     }
 

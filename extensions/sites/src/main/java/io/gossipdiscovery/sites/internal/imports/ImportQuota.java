@@ -43,17 +43,17 @@ final class ImportQuota {
      *
      * @param services the instances by service name, the most important service first
      * @param before the keys of the instances that were chosen last time
-     * @param held all instances that this node announces for other processes, including Eureka
+     * @param external all instances that this node registers for other processes, including Eureka
      *     clients
      */
     Share divide(
             String site,
             Map<String, List<Instance>> services,
             Set<Instance.Key> before,
-            List<Instance> held) {
+            List<Instance> external) {
         double own = Objects.requireNonNullElse(used.remove(site), 0.0);
         double others =
-                sizeOf(held.stream().filter(it -> it.site().isEmpty()).toList())
+                sizeOf(external.stream().filter(it -> it.site().isEmpty()).toList())
                         + used.values().stream().mapToDouble(it -> it).sum();
         double room = Math.max(own, InstanceQuota.shareBeside(others));
         Map<String, List<Instance>> waiting = fitAlone(services, InstanceQuota.shareBeside(0));

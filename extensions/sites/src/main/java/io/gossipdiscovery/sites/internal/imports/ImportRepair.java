@@ -3,7 +3,7 @@ package io.gossipdiscovery.sites.internal.imports;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Site;
-import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
@@ -22,9 +22,9 @@ import java.util.function.Predicate;
  * Finds the imported instances that are missing, outdated or obsolete in the local catalog,
  * compared with the list that the remote site has sent.
  *
- * <p>Instances that another local node announces over a working link are left alone. Otherwise, two
- * link nodes that receive different lists would keep correcting each other. The caller supplies the
- * time. Not thread-safe.
+ * <p>Instances that another local node has registered over a working link are left alone.
+ * Otherwise, two link nodes that receive different lists would keep correcting each other. The
+ * caller supplies the time. Not thread-safe.
  */
 final class ImportRepair {
     /**
@@ -40,9 +40,9 @@ final class ImportRepair {
     /**
      * A snapshot of this node's catalog and member list. The first member is the node itself.
      *
-     * @param isHeldHere tests whether this node itself announces an imported instance
+     * @param isRegisteredHere tests whether this node itself registers an imported instance
      */
-    record View(Catalog catalog, List<Member> members, Predicate<Instance.Key> isHeldHere) {}
+    record View(Catalog catalog, List<Member> members, Predicate<Instance.Key> isRegisteredHere) {}
 
     ImportRepair(String site) {
         this.site = site;
@@ -51,8 +51,8 @@ final class ImportRepair {
     /**
      * Compares the local catalog with {@code imports}, the instances received from the remote site.
      * Returns the keys of the instances that have differed for at least {@link #DELAY}. To repair
-     * the catalog, the caller should announce those that are in {@code imports} again, and withdraw
-     * the others.
+     * the catalog, the caller should register those that are in {@code imports} again, and
+     * deregister the others.
      */
     List<Instance.Key> due(Map<Instance.Key, Instance> imports, View view, long nowNanos) {
         Map<Instance.Key, Long> earlier = wrongSinceNanos;
@@ -66,7 +66,7 @@ final class ImportRepair {
     }
 
     /**
-     * Records that this node has just announced or withdrawn an imported instance. The catalog
+     * Records that this node has just registered or deregistered an imported instance. The catalog
      * takes a moment to reflect that, so {@link #due} waits for another {@link #DELAY} before it
      * reports the catalog's entry as out of date.
      */
@@ -74,7 +74,7 @@ final class ImportRepair {
         wrongSinceNanos.remove(key);
     }
 
-    boolean hasDoubts() {
+    boolean hasDifferences() {
         return !wrongSinceNanos.isEmpty();
     }
 
@@ -82,13 +82,13 @@ final class ImportRepair {
         Set<Instance.Key> wrong = new HashSet<>(imports.keySet());
         for (Site it : view.catalog.sites()) {
             if (it.name().equals(site)) {
-                Set<Instance> confirmed = heldByLinkedNodes(it, view.members);
+                Set<Instance> confirmed = registeredByLinkedNodes(it, view.members);
                 for (String service : it.services()) {
                     for (CatalogEntry entry : view.catalog.all(service)) {
                         Instance listed = entry.instance();
                         boolean isRight =
                                 listed.equals(imports.get(listed.key()))
-                                        ? view.isHeldHere.test(listed.key())
+                                        ? view.isRegisteredHere.test(listed.key())
                                         : confirmed.contains(listed);
                         if (isRight) {
                             wrong.remove(listed.key());
@@ -102,20 +102,20 @@ final class ImportRepair {
         return wrong;
     }
 
-    private Set<Instance> heldByLinkedNodes(Site it, List<Member> members) {
+    private Set<Instance> registeredByLinkedNodes(Site it, List<Member> members) {
         Set<NodeId> linked = new HashSet<>();
         it.links().stream()
                 .filter(link -> link.isReplying() && link.report().state() == SiteLink.State.LINKED)
                 .forEach(link -> linked.add(link.node()));
-        Set<Instance> held = new HashSet<>();
+        Set<Instance> external = new HashSet<>();
         members.stream()
                 .skip(1)
                 .filter(member -> linked.contains(member.id()))
-                .flatMap(member -> member.held().stream())
-                .filter(copy -> !copy.isWithdrawn())
-                .map(HeldInstance::instance)
+                .flatMap(member -> member.externalInstances().stream())
+                .filter(copy -> !copy.isDeregistered())
+                .map(ExternalInstance::instance)
                 .filter(instance -> instance.site().equals(Optional.of(site)))
-                .forEach(held::add);
-        return held;
+                .forEach(external::add);
+        return external;
     }
 }

@@ -82,7 +82,7 @@ public final class Link {
      * is full.
      */
     public void announce() {
-        context.node().held().announce(report);
+        context.node().externalInstances().announce(report);
     }
 
     /**

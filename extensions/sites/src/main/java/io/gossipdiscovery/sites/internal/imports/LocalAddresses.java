@@ -1,10 +1,10 @@
 package io.gossipdiscovery.sites.internal.imports;
 
-import io.gossipdiscovery.bridge.internal.access.Party;
+import io.gossipdiscovery.bridge.internal.access.Tenant;
 import io.gossipdiscovery.bridge.internal.registry.InstanceQuota;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.internal.common.MetadataKeys;
-import io.gossipdiscovery.model.HeldInstance;
+import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.netty.util.NetUtil;
@@ -59,14 +59,14 @@ final class LocalAddresses {
             addresses.add(
                     normal(member.id().address().host()) + " " + member.id().address().port());
             member.instances().forEach(it -> addresses.addAll(of(it)));
-            member.held().stream()
-                    .filter(it -> !it.isWithdrawn())
-                    .map(HeldInstance::instance)
+            member.externalInstances().stream()
+                    .filter(it -> !it.isDeregistered())
+                    .map(ExternalInstance::instance)
                     .filter(it -> it.site().isEmpty())
                     // A remote instance is not imported if its address is in this set. Leave out
                     // instances that Eureka clients registered with an access token, so that such a
                     // client cannot block an import by registering the remote instance's address.
-                    .filter(it -> !Party.isToken(InstanceQuota.partyOf(it)))
+                    .filter(it -> !Tenant.isToken(InstanceQuota.tenantOf(it)))
                     .forEach(it -> addresses.addAll(of(it)));
         }
         return addresses;

@@ -3,7 +3,7 @@ package io.gossipdiscovery.sites.internal.imports;
 import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ServiceName;
@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Announces the instances received from one remote site to the local cluster, and keeps them up to
+ * Registers the instances received from one remote site to the local cluster, and keeps them up to
  * date. Used on the event loop.
  */
 final class SiteImports {
@@ -40,8 +40,8 @@ final class SiteImports {
     private final ImportReachabilityCheck reachability;
 
     /**
-     * The remote site's instances that this node should announce, by key. The catalog may differ
-     * from this map, because another node with a link to that site may have announced different
+     * The remote site's instances that this node should register, by key. The catalog may differ
+     * from this map, because another node with a link to that site may have registered different
      * versions of the same instances.
      */
     private Map<Instance.Key, Instance> imports = new LinkedHashMap<>();
@@ -80,7 +80,7 @@ final class SiteImports {
      * removed.
      *
      * @param isFirst whether the link has just connected or reconnected, in which case unchanged
-     *     instances are announced too
+     *     instances are registered too
      */
     int apply(PollResponse answer, InstanceGroups next, boolean isFirst, long nowNanos) {
         Set<String> local = localAddresses.all();
@@ -93,7 +93,7 @@ final class SiteImports {
             reachability.update(imports.values(), nowNanos);
         }
         if (isChanged
-                || repair.hasDoubts()
+                || repair.hasDifferences()
                 || catalog != node.catalog()
                 || members != node.members()) {
             repair(answer.isNew(), nowNanos);
@@ -104,7 +104,8 @@ final class SiteImports {
     private int update(ImportValidator.Result checked, boolean isFirst) {
         Map<Instance.Key, Instance> before = imports;
         ImportQuota.Share share =
-                quota.divide(site, checked.services(), before.keySet(), node.held().all());
+                quota.divide(
+                        site, checked.services(), before.keySet(), node.externalInstances().all());
         imports = share.imports();
         problems = checked.problems();
         withoutInstance =
@@ -124,48 +125,50 @@ final class SiteImports {
                 imports.values().stream()
                         .filter(it -> isFirst || !it.equals(before.get(it.key())))
                         .toList();
-        // Announce new instances before removing old ones, so that a service is never briefly
+        // Register new instances before removing old ones, so that a service is never briefly
         // empty.
-        List<Instance> rest = changedImports.stream().filter(it -> !hold(it)).toList();
+        List<Instance> rest = changedImports.stream().filter(it -> !register(it)).toList();
         for (Instance.Key key : gone) {
             repair.changed(key);
             if (sent.contains(key)) {
-                // The remote site still has the instance, but it exceeds this node's quota. Stop
-                // announcing it without removing it cluster-wide, because another link node may
+                // The remote site still has the instance, but it exceeds this node's quota. Release
+                // it without removing it cluster-wide, because another link node may
                 // have room for it.
-                node.held().release(key);
+                node.externalInstances().release(key);
             } else {
-                node.held().withdraw(key);
+                node.externalInstances().deregister(key);
             }
         }
-        rest.forEach(this::holdOrLeaveOut);
+        rest.forEach(this::registerOrLeaveOut);
         return changes;
     }
 
     private void repair(boolean mayLackInstances, long nowNanos) {
         catalog = node.catalog();
         members = node.members();
-        var view = new ImportRepair.View(catalog, members, key -> node.held().get(key).isPresent());
+        var view =
+                new ImportRepair.View(
+                        catalog, members, key -> node.externalInstances().get(key).isPresent());
         for (Instance.Key key : repair.due(imports, view, nowNanos)) {
             Instance instance = imports.get(key);
             if (instance != null) {
-                holdOrLeaveOut(instance);
+                registerOrLeaveOut(instance);
                 context.counters().add(Count.IMPORTS_REPAIRED);
             } else if (!mayLackInstances) {
                 repair.changed(key);
-                node.held().withdraw(key);
+                node.externalInstances().deregister(key);
                 context.counters().add(Count.IMPORTS_REPAIRED);
             }
         }
     }
 
     /**
-     * Announces an imported instance to the cluster. Returns false if the node has no capacity for
-     * it.
+     * Registers an imported instance with the cluster. Returns false if the node has no capacity
+     * for it.
      */
-    private boolean hold(Instance instance) {
+    private boolean register(Instance instance) {
         try {
-            node.held().hold(instance, Holding.ELSEWHERE);
+            node.externalInstances().register(instance, ExternalState.ELSEWHERE);
             repair.changed(instance.key());
             return true;
         } catch (IllegalArgumentException e) {
@@ -174,13 +177,13 @@ final class SiteImports {
     }
 
     /**
-     * Announces an imported instance, or skips it if the node has no room for it. Eureka
+     * Registers an imported instance, or skips it if the node has no room for it. Eureka
      * registrations count towards the same limit, and may have used it up since the import quota
      * was calculated. The quota is recalculated with the other site's next response.
      */
-    private void holdOrLeaveOut(Instance instance) {
-        if (!hold(instance)) {
-            node.held().release(instance.key());
+    private void registerOrLeaveOut(Instance instance) {
+        if (!register(instance)) {
+            node.externalInstances().release(instance.key());
             imports.remove(instance.key());
             withoutRoom.add(instance.key().service());
         }
@@ -234,7 +237,7 @@ final class SiteImports {
 
     private boolean hasOtherSettings(CatalogEntry listed) {
         Instance own = imports.get(listed.instance().key());
-        return own != null && listed.isAnnounced() && !use(own).equals(use(listed.instance()));
+        return own != null && listed.isRegistered() && !use(own).equals(use(listed.instance()));
     }
 
     private static Optional<List<Boolean>> use(Instance instance) {

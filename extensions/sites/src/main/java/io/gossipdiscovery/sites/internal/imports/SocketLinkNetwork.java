@@ -77,8 +77,8 @@ public final class SocketLinkNetwork implements LinkNetwork, AutoCloseable {
     }
 
     @Override
-    public void lookUp(String party, String host, Consumer<List<InetAddress>> listener) {
-        resolver.lookUp(party, host, listener);
+    public void lookUp(String tenant, String host, Consumer<List<InetAddress>> listener) {
+        resolver.lookUp(tenant, host, listener);
     }
 
     @Override

@@ -1,4 +1,4 @@
-/** Polls other sites, validates their instances, and announces them to the local cluster. */
+/** Polls other sites, validates their instances, and registers them with the local cluster. */
 @NullMarked
 package io.gossipdiscovery.sites.internal.imports;
 

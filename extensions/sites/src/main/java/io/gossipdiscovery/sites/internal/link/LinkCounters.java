@@ -28,8 +28,8 @@ public final class LinkCounters {
         /** Incoming polls that were rejected as replays. */
         REQUESTS_REPLAYED,
         /**
-         * Instances of another site that this node announced again or withdrew, because the local
-         * catalog differed from what that site had reported.
+         * Instances of another site that this node registered again or deregistered, because the
+         * local catalog differed from what that site had reported.
          */
         IMPORTS_REPAIRED
     }

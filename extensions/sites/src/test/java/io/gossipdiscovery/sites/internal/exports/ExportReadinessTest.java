@@ -49,11 +49,11 @@ class ExportReadinessTest {
                         "");
         try (RunningNode fresh = start(2);
                 RunningNode link = start(1, "10.0.0.2:7946")) {
-            link.held().announce(toEu);
+            link.externalInstances().announce(toEu);
             ExportReadiness knowledge = new ExportReadiness(ClusterNode.of(link), List.of("stock"));
             await().until(() -> knowledge.isReady(0));
 
-            fresh.held().announce(toEu);
+            fresh.externalInstances().announce(toEu);
 
             await().until(() -> !knowledge.isReady(0));
         }

@@ -18,7 +18,7 @@ import io.gossipdiscovery.internal.swim.message.MetadataRecord;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
@@ -125,8 +125,12 @@ class EntrancesTest {
             assertThat(succeeds(() -> node.register(it.withService("own"))))
                     .as("register %s", it)
                     .isEqualTo(isAllowed);
-            assertThat(succeeds(() -> node.held().hold(it, Holding.ELSEWHERE)))
-                    .as("hold %s", it)
+            assertThat(
+                            succeeds(
+                                    () ->
+                                            node.externalInstances()
+                                                    .register(it, ExternalState.ELSEWHERE)))
+                    .as("register %s", it)
                     .isEqualTo(isAllowed);
             assertThat(succeeds(() -> registry(node).register(EurekaRegistration.unpack(it), "")))
                     .as("bridge %s", it)
@@ -157,7 +161,7 @@ class EntrancesTest {
         registry(node).register(sent, "");
 
         EurekaRegistration listed =
-                EurekaRegistration.unpack(node.held().get(sent.key()).orElseThrow());
+                EurekaRegistration.unpack(node.externalInstances().get(sent.key()).orElseThrow());
         assertThat(listed).as("ipAddr and URLs with %s", host).isEqualTo(isAllowed ? sent : usual);
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 
@@ -66,7 +66,7 @@ class ImportQuotaTest {
     }
 
     @Test
-    void aNodeCanHoldAShareAndThenTheLongestRecords() {
+    void aNodeCanRegisterAShareAndThenTheLongestRecords() {
         List<String> sites = IntStream.range(0, 64).mapToObj(i -> "s".repeat(30) + i).toList();
         Map<String, List<Instance>> services = new LinkedHashMap<>();
         for (int i = 0; i < 2000; i++) {
@@ -80,9 +80,11 @@ class ImportQuotaTest {
 
         assertThat(share.imports()).hasSizeBetween(1500, 1999);
         try (GossipDiscovery node = RunningNode.start(NodeConfig.local())) {
-            share.imports().values().forEach(it -> node.held().hold(it, Holding.ELSEWHERE));
+            share.imports()
+                    .values()
+                    .forEach(it -> node.externalInstances().register(it, ExternalState.ELSEWHERE));
             for (String site : sites) {
-                node.held()
+                node.externalInstances()
                         .announce(
                                 new SiteLink(
                                         "h".repeat(32),
@@ -93,7 +95,7 @@ class ImportQuotaTest {
                                         Duration.ofSeconds(1),
                                         "p".repeat(300)));
             }
-            assertThat(node.held().all()).hasSameSizeAs(share.imports().values());
+            assertThat(node.externalInstances().all()).hasSameSizeAs(share.imports().values());
         }
     }
 }

@@ -106,7 +106,7 @@ class ImportReachabilityCheckTest {
         }
 
         @Override
-        public void lookUp(String party, String host, Consumer<List<InetAddress>> listener) {
+        public void lookUp(String tenant, String host, Consumer<List<InetAddress>> listener) {
             throw new UnsupportedOperationException();
         }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.registry.Nodes;
-import io.gossipdiscovery.model.Holding;
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.SiteLink.State;
@@ -37,7 +37,9 @@ class ImportRepairTest {
     private List<Instance.Key> due(long nowNanos, Instance... imports) {
         var view =
                 new ImportRepair.View(
-                        node.catalog(), node.members(), key -> node.held().get(key).isPresent());
+                        node.catalog(),
+                        node.members(),
+                        key -> node.externalInstances().get(key).isPresent());
         return repair.due(
                 imports.length == 0 ? Map.of() : Map.of(ORDERS.key(), imports[0]), view, nowNanos);
     }
@@ -49,7 +51,8 @@ class ImportRepairTest {
     }
 
     private void announce(GossipDiscovery other, State state) {
-        other.held().announce(new SiteLink("eu", "us", 0, state, Instant.EPOCH, Duration.ZERO, ""));
+        other.externalInstances()
+                .announce(new SiteLink("eu", "us", 0, state, Instant.EPOCH, Duration.ZERO, ""));
         await().until(() -> node.catalog().sites().stream().anyMatch(it -> it.state() == state));
     }
 
@@ -66,7 +69,7 @@ class ImportRepairTest {
     @Test
     void onlyANodeWithoutAWorkingLinkIsCorrected() {
         GossipDiscovery other = nodes.start();
-        other.held().hold(ORDERS, Holding.ELSEWHERE);
+        other.externalInstances().register(ORDERS, ExternalState.ELSEWHERE);
         announce(other, State.LINKED);
 
         assertThat(dueAtSecondAnswer()).isEmpty();

@@ -23,7 +23,7 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /**
- * The JSON format of events, questions and answers for Spring Boot 3. It configures Jackson 2 to
+ * The JSON format of events, queries and responses for Spring Boot 3. It configures Jackson 2 to
  * use the same format as Jackson 3 does in the Spring Boot 4 starter. {@code EventJsonTest} runs
  * against both versions.
  */

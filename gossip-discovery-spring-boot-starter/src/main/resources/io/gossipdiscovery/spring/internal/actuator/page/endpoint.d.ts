@@ -157,7 +157,7 @@ export type HistoryEntryKind =
     | 'RECONNECTED'
     | 'PAUSED';
 
-export interface HolderDescriptor {
+export interface RegistrarDescriptor {
     name: string;
     gone: boolean;
 }
@@ -185,7 +185,7 @@ export interface InstanceDescriptor {
     override?: InstanceStatus;
     ejection?: EjectionDescriptor;
     ended?: EndDescriptor;
-    holder?: HolderDescriptor;
+    registrar?: RegistrarDescriptor;
 }
 
 export type InstanceState =

@@ -56,8 +56,8 @@ export function whoIsAffected(it, cluster, calls) {
  * @returns {Hint[]}
  */
 export function whereToLook(it, { cluster, report }, steps) {
-    if (it.holder) {
-        return [{ isCause: true, text: causeOfHeld(it, it.holder.name) }];
+    if (it.registrar) {
+        return [{ isCause: true, text: causeOfExternal(it, it.registrar.name) }];
     }
     const cause = { isCause: true, text: likelyCause(it, cluster) };
     if (!['DEAD', 'SUSPECT', 'FROZEN', 'UNREACHABLE'].includes(it.state)) {
@@ -68,12 +68,12 @@ export function whereToLook(it, { cluster, report }, steps) {
 
 /**
  * @param {Instance} it
- * @param {string} holder
+ * @param {string} registrar
  */
-function causeOfHeld({ state, endpoint }, holder) {
+function causeOfExternal({ state, endpoint }, registrar) {
     return ['SUSPECT', 'FLAPPING', 'UNCONFIRMED'].includes(state)
-        ? `*The log of ${holder}*, and its machine.`
-        : `*The program at ${endpoint}*, and the log of ${holder}, which holds it.`;
+        ? `*The log of ${registrar}*, and its machine.`
+        : `*The program at ${endpoint}*, and the log of ${registrar}, which registered it.`;
 }
 
 /**
@@ -161,7 +161,7 @@ function lookAtThisNode(self, steps) {
 }
 
 /**
- * Returns the address of the cluster page of another instance, if it announces one.
+ * Returns the address of the cluster page of another instance, if it registers one.
  *
  * @param {Instance} it
  */

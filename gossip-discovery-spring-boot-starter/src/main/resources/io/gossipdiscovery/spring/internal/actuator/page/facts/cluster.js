@@ -29,7 +29,7 @@ export function readCluster(report) {
     );
     const instances = [
         ...Object.entries(report.services).flatMap(([service, list]) =>
-            list.map(it => readInstance(service, it, it.holder ? noMember(service, it) : memberOf(it))),
+            list.map(it => readInstance(service, it, it.registrar ? noMember(service, it) : memberOf(it))),
         ),
         ...callers.map(callerAsInstance),
     ];
@@ -43,7 +43,7 @@ export function readCluster(report) {
         self,
         members,
         live,
-        // New members may still announce services, so the report must be evaluated again later.
+        // New members may still register services, so the report must be evaluated again later.
         hasNewcomers: callers.length < withoutServices.length,
         others: live.filter(member => member !== self),
         instances,
@@ -105,7 +105,7 @@ function formerMember({ name, node, started, at, cause, evidence }) {
 }
 
 /**
- * Returns a placeholder member for a held instance, whose process is not a cluster member and has no known start time.
+ * Returns a placeholder member for an external instance, whose process is not a cluster member and has no known start time.
  *
  * @param {string} service
  * @param {InstanceDescriptor} it
@@ -182,7 +182,7 @@ export function hostOf(address) {
 function markLatestVersion(instances) {
     const living = instances.filter(it => it.state !== 'DEAD');
     const { version } = (living.length ? living : instances).reduce((a, b) => (b.started > a.started ? b : a));
-    instances.forEach(it => (it.isLatest = it.version === version || Boolean(it.holder)));
+    instances.forEach(it => (it.isLatest = it.version === version || Boolean(it.registrar)));
 }
 
 /**

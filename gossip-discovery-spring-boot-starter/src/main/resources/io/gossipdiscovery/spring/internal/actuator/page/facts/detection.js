@@ -6,7 +6,7 @@ import { countOf, exactDuration, listOf } from './text.js';
 /** @import { ExplanationDescriptor, FailureEvidence } from '../endpoint.js' */
 /** @import { Instance, Line, Phase, Step, View } from '../types.js' */
 
-/** @typedef {Step & { isFirstDoubt: boolean }} MergedStep */
+/** @typedef {Step & { isFirstSuspicion: boolean }} MergedStep */
 /** @typedef {(names: string[]) => string} NameList */
 
 /**
@@ -24,7 +24,7 @@ export function findPhases(it, steps, now) {
     if (!suspected || !['DEAD', 'SUSPECT', 'FROZEN', 'UNREACHABLE'].includes(it.state)) {
         return [];
     }
-    const phases = [{ name: 'suspect, not called', color: 'doubt', millis: (died?.at ?? now) - suspected.at }];
+    const phases = [{ name: 'suspect, not called', color: 'warning', millis: (died?.at ?? now) - suspected.at }];
     if (probe && probe.at <= suspected.at) {
         phases.unshift({ name: 'no reply', color: 'no-reply', millis: suspected.at - probe.at + probe.millis });
     }
@@ -88,7 +88,7 @@ function mergeReports(steps, self) {
         if (isReport && last.evidence === step.evidence && !last.by.includes(self)) {
             last.by = [...last.by, ...step.by];
         } else {
-            merged.push({ ...step, isFirstDoubt: !isReport });
+            merged.push({ ...step, isFirstSuspicion: !isReport });
         }
     }
     return merged;
@@ -109,7 +109,7 @@ function describeStep(step, self, suspected, names) {
         case 'SUSPECTED': {
             const others = step.by.filter(name => name !== self);
             return [
-                step.isFirstDoubt && { at, color: 'doubt', text: '*Suspect.* Callers prefer other instances unless it refutes this.' },
+                step.isFirstSuspicion && { at, color: 'warning', text: '*Suspect.* Callers prefer other instances unless it refutes this.' },
                 others.length > 0 && { at, text: `${names(others)} got ${whatTheyGot(step.evidence)}.` },
             ].filter(line => line !== false);
         }

@@ -59,7 +59,7 @@ export function shapeOf(instance) {
  */
 export function stateText(instance, now) {
     const { label } = STATES[instance.state];
-    const since = instance.since ?? (instance.state === 'UP' && !instance.holder ? instance.started : undefined);
+    const since = instance.since ?? (instance.state === 'UP' && !instance.registrar ? instance.started : undefined);
     if (since === undefined) {
         return label;
     }
@@ -105,15 +105,15 @@ export function reasonText(instances, now) {
 }
 
 /**
- * Returns which member holds an instance, or an empty string if the instance is a member's own.
+ * Returns which member registered an instance, or an empty string if the instance is a member's own.
  *
  * @param {Instance} it
  */
-export function holderText({ holder }) {
-    if (!holder) {
+export function registrarText({ registrar }) {
+    if (!registrar) {
         return '';
     }
-    return holder.gone ? `held by ${holder.name}, which has ended` : `held by ${holder.name}`;
+    return registrar.gone ? `registered by ${registrar.name}, which has ended` : `registered by ${registrar.name}`;
 }
 
 /**
@@ -126,7 +126,7 @@ function stateReasonText(instances, now) {
     const since = Math.min(...instances.map(it => it.since ?? now));
     switch (first.state) {
         case 'STARTING':
-            return isOne && !first.holder ? `Started ${duration(now - first.started)} ago, not ready yet.` : 'Not ready yet.';
+            return isOne && !first.registrar ? `Started ${duration(now - first.started)} ago, not ready yet.` : 'Not ready yet.';
         case 'DRAINING':
             return isOne ? 'Finishing its calls before it stops.' : 'Finishing their calls before they stop.';
         case 'OUT_OF_SERVICE': {
@@ -134,21 +134,21 @@ function stateReasonText(instances, now) {
             return `Taken out of service${first.override ? ' by an operator' : ''}${time}.`;
         }
         case 'UNKNOWN':
-            return 'Announced a status that this version does not know.';
+            return 'Reported a status that this version does not know.';
         case 'EJECTED':
             return ejectionText(instances);
         case 'FLAPPING':
             return 'Failed and came back several times. Called again after a minute without a failure.';
         case 'SUSPECT':
-            return first.holder ? `The member on its machine, ${first.holder.name}, does not reply.` : suspicionText(instances, now);
+            return first.registrar ? `The member on its machine, ${first.registrar.name}, does not reply.` : suspicionText(instances, now);
         case 'OVERDUE':
             return 'The bridge gets no heartbeats.';
         case 'UNCONFIRMED':
-            return `No member announces ${isOne ? 'it' : 'them'} any more.`;
+            return `The member that registered ${isOne ? 'it' : 'them'} has gone.`;
         case 'SITE_DISCONNECTED':
             return 'No link to the site works.';
         case 'UNREACHABLE':
-            return `${first.holder ? 'Not confirmed by any member.' : suspicionText(instances, now)} A check could not connect to the port.`;
+            return `${first.registrar ? 'Not confirmed by any member.' : suspicionText(instances, now)} A check could not connect to the port.`;
         case 'FROZEN': {
             const accepts = isOne ? 'Accepts connections but has' : 'Accept connections but have';
             return `${accepts} not replied since ${clockWithSeconds(since)}. Paused or overloaded.`;

@@ -4,7 +4,7 @@ import { pageOf, whereToLook, whoIsAffected } from '../facts/advice.js';
 import { callsText } from '../facts/calls.js';
 import { describeDetection, findPhases } from '../facts/detection.js';
 import { eventText } from '../facts/history.js';
-import { holderText, reasonText, shapeOf, STATES, stateText } from '../facts/states.js';
+import { registrarText, reasonText, shapeOf, STATES, stateText } from '../facts/states.js';
 import { clockWithSeconds, duration, exactDuration, SECOND } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 
@@ -56,8 +56,8 @@ function explain(view) {
     if (!it) {
         return explainFormerMember(shown, cluster);
     }
-    // The history of the node that holds an instance says nothing about the instance itself.
-    const isAboutIt = view.explanation?.isFor === shown && !it.holder;
+    // The history of the node that registered an instance says nothing about the instance itself.
+    const isAboutIt = view.explanation?.isFor === shown && !it.registrar;
     const explanation = isAboutIt ? view.explanation?.answer : undefined;
     const steps = (explanation?.steps ?? [])
         .filter(step => !step.earlier)
@@ -98,7 +98,7 @@ function explainFormerMember(name, cluster) {
  */
 function headline(it, steps, now) {
     if (it.state !== 'DEAD') {
-        const upText = it.holder ? `It is no member. It is ${holderText(it)}.` : `It has been ${stateText(it, now)}.`;
+        const upText = it.registrar ? `It is no member. It is ${registrarText(it)}.` : `It has been ${stateText(it, now)}.`;
         return {
             title: `${it.label} is ${STATES[it.state].label}.`,
             subtitle: it.state === 'UP' && !it.reason ? upText : reasonText([it], now),
@@ -124,12 +124,12 @@ function listFacts(it, now) {
     const isShown = ([name]) => !name.startsWith('management.') && !['zone', 'region'].includes(name);
     return [
         ['Address', it.service && it.endpoint],
-        [it.holder ? 'Held by' : 'Node', it.node],
+        [it.registrar ? 'Registered by' : 'Node', it.node],
         ['Version', it.version],
         ['Our calls', it.calls ? callsText(it.calls) : ''],
         ['Zone', [it.region, it.zone].filter(Boolean).join(', ')],
-        ['Started', it.holder ? '' : `${duration(now - it.started)} ago`],
-        ['Its view', it.holder ? '' : (pageOf(it) ?? '')],
+        ['Started', it.registrar ? '' : `${duration(now - it.started)} ago`],
+        ['Its view', it.registrar ? '' : (pageOf(it) ?? '')],
         ...Object.entries(it.metadata).filter(isShown),
     ].filter(([, value]) => value);
 }

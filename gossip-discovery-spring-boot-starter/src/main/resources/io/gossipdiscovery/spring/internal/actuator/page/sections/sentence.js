@@ -393,7 +393,7 @@ function searchResult(view) {
     }
     const [first] = instances;
     if (instances.length === 1) {
-        const hasBeen = first.since || (first.state === 'UP' && !first.holder) ? 'has been' : 'is';
+        const hasBeen = first.since || (first.state === 'UP' && !first.registrar) ? 'has been' : 'is';
         return {
             fact:
                 first.state === 'DEAD'

@@ -3,7 +3,7 @@
 import { absentState } from '../facts/absent.js';
 import { callsText } from '../facts/calls.js';
 import { failoverState } from '../facts/sites.js';
-import { holderText, shapeOf, stateText } from '../facts/states.js';
+import { registrarText, shapeOf, stateText } from '../facts/states.js';
 import { duration } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 import { inPlaces, tileName } from './tiles.js';
@@ -102,7 +102,7 @@ function localText(it, { self }, now) {
     return html`
         ${it.label !== it.service && html`<b>${it.label}</b><br />`}
         ${it.port > 0 && html`<a href=${url} target="_blank" rel="noreferrer">${it.endpoint}</a><br />`}
-        <small>${it.version && `${it.version}, `}${it.state === 'UP' || it.state === 'UNCONFIRMED' ? holderText(it) || age : stateText(it, now)}</small>`;
+        <small>${it.version && `${it.version}, `}${it.state === 'UP' || it.state === 'UNCONFIRMED' ? registrarText(it) || age : stateText(it, now)}</small>`;
 }
 
 /**
@@ -110,5 +110,5 @@ function localText(it, { self }, now) {
  * @param {number} now
  */
 function remoteText(it, now) {
-    return html`<b>${it.label}</b><br /><small>${it.endpoint}, ${stateText(it, now)}${it.holder && `, ${holderText(it)}`}</small>`;
+    return html`<b>${it.label}</b><br /><small>${it.endpoint}, ${stateText(it, now)}${it.registrar && `, ${registrarText(it)}`}</small>`;
 }

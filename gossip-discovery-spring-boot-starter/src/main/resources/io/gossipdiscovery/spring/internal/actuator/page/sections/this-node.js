@@ -113,7 +113,7 @@ function encryptionText({ encryption, address }) {
 const REJECTIONS = {
     CLUSTER: 'it belongs to another cluster',
     FOREIGN: 'it is another program',
-    INVALID_INSTANCE: 'it announces an instance that callers must not use, see the log',
+    INVALID_INSTANCE: 'it registers an instance that callers must not use, see the log',
     NOT_ENCRYPTED: 'it does not encrypt',
     UNKNOWN_KEY: 'it uses another key',
     REPEATED: 'they were recorded and sent again',

@@ -1,5 +1,0 @@
-/** Runs the protocol on an event loop, and starts both again if they fail. */
-@NullMarked
-package io.gossipdiscovery.internal.node.engine;
-
-import org.jspecify.annotations.NullMarked;

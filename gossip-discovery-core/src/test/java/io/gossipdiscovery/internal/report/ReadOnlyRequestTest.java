@@ -1,0 +1,231 @@
+package io.gossipdiscovery.internal.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.Selection;
+import io.gossipdiscovery.internal.catalog.CatalogKeeper;
+import io.gossipdiscovery.internal.swim.message.FailureEvidence;
+import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.NodeMetadata;
+
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/** The bytes of the requests of read-only clients and of their answers. */
+class ReadOnlyRequestTest {
+    private static final NodeId NODE =
+            new NodeId(Address.parse("10.0.0.1:7946"), 0x0102030405060708L);
+    private static final String NODE_BYTES = "040a0000011f0a0102030405060708";
+    private static final String NEW_FIELD = "ff0203";
+
+    @Test
+    void eachRequestHasItsBytes() {
+        Map<ReadOnlyRequest<?>, String> requests =
+                Map.of(
+                        new ReadOnlyRequest.Traffic(),
+                        "0100",
+                        new ReadOnlyRequest.Details(NODE.address()),
+                        "0207040a0000011f0a",
+                        new ReadOnlyRequest.Terminated(),
+                        "0300",
+                        new ReadOnlyRequest.Report(),
+                        "0400",
+                        new ReadOnlyRequest.Selections(Optional.empty()),
+                        "050100",
+                        new ReadOnlyRequest.Selections(Optional.of("s")),
+                        "0503010173");
+
+        requests.forEach(
+                (request, hex) -> {
+                    assertThat(request.encode()).isEqualTo(bytes(hex));
+                    assertThat(ReadOnlyRequest.decode(bytes(hex))).contains(request);
+                });
+    }
+
+    @Test
+    void aRequestOfALaterReleaseOrAMalformedOneIsUnknown() {
+        assertThat(ReadOnlyRequest.decode(bytes("c8" + group(NEW_FIELD)))).isEmpty();
+        assertThat(ReadOnlyRequest.decode(bytes("020104"))).isEmpty();
+        assertThat(ReadOnlyRequest.decode(new byte[0])).isEmpty();
+    }
+
+    @Test
+    void trafficHasItsBytesAndCanGetFields() {
+        MemberTraffic.Ages ages = new MemberTraffic.Ages(null, Duration.ofMillis(1));
+
+        assertFormat(
+                new ReadOnlyRequest.Traffic(),
+                List.of(new MemberTraffic(NODE, ages, ages)),
+                more -> "01" + group(NODE_BYTES + group("0002" + more).repeat(2) + more));
+    }
+
+    @Test
+    void detailsHaveTheirBytesAndCanGetFields() {
+        MemberDetails.Step step = new MemberDetails.Step(Instant.ofEpochMilli(0x1122), true, "a");
+
+        assertFormat(
+                new ReadOnlyRequest.Details(NODE.address()),
+                Optional.of(new MemberDetails(NODE, MemberStatus.LEFT, List.of(step))),
+                more -> "01" + NODE_BYTES + "0301" + group("0000000000001122010161" + more) + more);
+        assertFormat(
+                new ReadOnlyRequest.Details(NODE.address()), Optional.empty(), more -> "00" + more);
+    }
+
+    @Test
+    void aStatusOfALaterReleaseCountsAsSuspect() {
+        assertThat(
+                        new ReadOnlyRequest.Details(NODE.address())
+                                .decodeResponse(bytes("01" + NODE_BYTES + "0900")))
+                .contains(Optional.of(new MemberDetails(NODE, MemberStatus.SUSPECT, List.of())));
+    }
+
+    @Test
+    void aTerminatedInstanceHasItsBytesAndCanGetFields() {
+        TerminatedInstance ended =
+                new TerminatedInstance(
+                        NODE,
+                        Instance.of("s", "s", "s", 8080).withVersion("s"),
+                        TerminatedInstance.Cause.DIED,
+                        Instant.ofEpochMilli(0x1122),
+                        FailureEvidence.FROZEN);
+        String instance = group("017301730001731f900000017300");
+
+        assertFormat(
+                new ReadOnlyRequest.Terminated(),
+                List.of(ended),
+                more -> "01" + group(NODE_BYTES + instance + "0200000000000011220101" + more));
+    }
+
+    @Test
+    void aReportHasItsBytesAndCanGetFields() {
+        NodeReport report =
+                new NodeReport(
+                        new TreeMap<>(Map.of("k", "v")),
+                        List.of(new Instance.Key("s", "i")),
+                        List.of("n"));
+
+        assertFormat(
+                new ReadOnlyRequest.Report(),
+                report,
+                more -> "01016b0176" + "01" + group("01730169" + more) + "01016e" + more);
+    }
+
+    @Test
+    void selectionsHaveTheirBytesAndCanGetFields() {
+        Instance up = Instance.of("s", "a", "h", 80);
+        Instance down = up.withId("b").withStatus(InstanceStatus.DOWN);
+        Member member =
+                new Member(
+                        NODE,
+                        MemberStatus.ALIVE,
+                        1,
+                        Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(up, down))));
+        Catalog catalog = new CatalogKeeper().update(List.of(member), 0);
+        ReadOnlyRequest.Selections request = new ReadOnlyRequest.Selections(Optional.empty());
+        UnaryOperator<String> hex =
+                more ->
+                        String.join(
+                                "",
+                                "01040a0000011f0a", // the live members
+                                "02", // the entries
+                                group(
+                                        NODE_BYTES
+                                                + "0d01730161000168005000000000"
+                                                + "025550"
+                                                + "010000"
+                                                + more),
+                                group(
+                                        NODE_BYTES
+                                                + "0d01730162000168005000040000"
+                                                + "04444f574e"
+                                                + "010000"
+                                                + more),
+                                "%02x".formatted(catalog.version()),
+                                "010173" + "00" + "00", // the names, no sites, and no home
+                                "010173",
+                                group(
+                                        "020001"
+                                                + "00"
+                                                + "01"
+                                                + group("00000000" + more)
+                                                + "0100"
+                                                + "010104444f574e"
+                                                + "00"
+                                                + "00"
+                                                + "00"
+                                                + more),
+                                more);
+
+        assertThat(
+                        request.encodeResponse(
+                                NodeSelections.of(List.of(member), catalog, Optional.empty())))
+                .isEqualTo(bytes(hex.apply("")));
+        Selection selection =
+                request.decodeResponse(bytes(hex.apply(NEW_FIELD)))
+                        .orElseThrow()
+                        .catalog()
+                        .select("S");
+        assertThat(selection.instances()).containsExactly(up);
+        assertThat(selection.candidates()).isEqualTo(catalog.select("s").candidates());
+        assertThat(selection.leftOut()).isEqualTo(catalog.select("s").leftOut());
+        assertThat(request.decodeResponse(bytes(hex.apply("").replace("020001", "020002"))))
+                .isEmpty();
+    }
+
+    @Test
+    void aReaderRoutesAroundTheInstancesThatItCannotUse() {
+        Instance local = Instance.of("s", "a", "127.0.0.1", 80);
+        Instance draining = Instance.of("s", "b", "h", 80).withStatus(InstanceStatus.DRAINING);
+        Member member =
+                new Member(
+                        NODE,
+                        MemberStatus.ALIVE,
+                        1,
+                        Optional.of(
+                                new NodeMetadata(1, new TreeMap<>(), List.of(local, draining))));
+        ReportedCatalog reported =
+                ReportedCatalog.of(
+                        new CatalogKeeper().update(List.of(member), 0), Optional.empty());
+
+        Catalog usable = reported.without(it -> it.instance().equals(local));
+
+        assertThat(reported.select("s").instances()).containsExactly(local);
+        assertThat(usable.all("s")).map(CatalogEntry::instance).containsExactly(draining);
+        assertThat(usable.select("s").instances()).containsExactly(draining);
+    }
+
+    /** Checks an answer's bytes, which a function returns with further fields in each group. */
+    private static <A> void assertFormat(
+            ReadOnlyRequest<A> request, A answer, UnaryOperator<String> hex) {
+        byte[] today = bytes(hex.apply(""));
+        assertThat(request.encodeResponse(answer)).isEqualTo(today);
+        assertThat(request.decodeResponse(today)).contains(answer);
+        assertThat(request.decodeResponse(bytes(hex.apply(NEW_FIELD)))).contains(answer);
+        assertThat(request.decodeResponse(Arrays.copyOf(today, today.length - 1))).isEmpty();
+    }
+
+    private static String group(String fields) {
+        return "%02x%s".formatted(fields.length() / 2, fields);
+    }
+
+    private static byte[] bytes(String hex) {
+        return HexFormat.of().parseHex(hex);
+    }
+}

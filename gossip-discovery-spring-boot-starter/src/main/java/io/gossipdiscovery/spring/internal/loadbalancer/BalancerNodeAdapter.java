@@ -1,0 +1,223 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.BalancerEvent;
+import io.gossipdiscovery.internal.balancer.CheckRequest;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
+import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.report.HistoryEntry;
+import io.gossipdiscovery.internal.report.HistoryEntry.Kind;
+import io.gossipdiscovery.spring.internal.discovery.HistoryMemberLookup;
+import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+
+/**
+ * Connects the load balancer of one service to the node. It reports events such as ejections and
+ * failovers to the log and to the failure detector, and lets the node run the port checks.
+ * Thread-safe.
+ */
+public final class BalancerNodeAdapter {
+    private static final Logger log = LoggerFactory.getLogger(BalancerNodeAdapter.class);
+
+    /** The minimum time between two node probes that are triggered by timed-out calls. */
+    private static final long PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final NodeLifecycle node;
+    private final String service;
+    private final Balancer<?> balancer;
+    private final PortCheckScheduler.NamedBalancer named;
+    private final AtomicLong probedNanos = new AtomicLong(System.nanoTime() - PROBE_INTERVAL_NANOS);
+
+    /**
+     * The node whose diagnostics currently monitor the calls to this service. Restarting the
+     * application context creates a new node.
+     */
+    private final AtomicReference<@Nullable RunningNode> watchedBy = new AtomicReference<>();
+
+    /** The port checks that the node was last told about. */
+    private volatile List<CheckRequest> wantedChecks = List.of();
+
+    public BalancerNodeAdapter(
+            NodeLifecycle node, ServiceBalancer instances, ConnectionCheck connection) {
+        this.node = node;
+        this.service = instances.service();
+        this.balancer = instances.balancer();
+        this.named =
+                new PortCheckScheduler.NamedBalancer(
+                        service,
+                        this.balancer,
+                        (check, failure) -> checked(check, failure, instances, connection),
+                        instances::hasFallenBack);
+    }
+
+    private boolean checked(
+            PortCheckScheduler.BalancerCheck check,
+            @Nullable Throwable connectFailure,
+            ServiceBalancer instances,
+            ConnectionCheck connection) {
+        CheckRequest request = check.request();
+        // A failed TLS handshake with one instance can trigger checks of the others. If this
+        // instance does not use TLS, a handshake would always fail, so test only the TCP
+        // connection.
+        boolean needsHandshake =
+                request.seen() == ConnectionFailure.TLS
+                        && !instances.isPlaintextAmongTls(request.target());
+        Optional<ConnectionFailure> failure = Optional.of(request.seen());
+        try {
+            if (connectFailure != null) {
+                failure = ClientExceptions.failureOf(connectFailure);
+            } else if (!needsHandshake || connection.acceptsHandshake(request.target())) {
+                failure = Optional.empty();
+            }
+        } finally {
+            // Without a result, the check would stay urgent and be repeated without a pause.
+            balancer.checked(request, failure, check.startNanos(), System.nanoTime());
+        }
+        instances.checked(request.target(), failure.isEmpty());
+        update();
+        return failure.isEmpty();
+    }
+
+    /**
+     * Adds the load balancer to the running node if necessary, passes on its requests for port
+     * checks, and logs its pending events.
+     */
+    void update() {
+        RunningNode running = node.runningNode().orElse(null);
+        if (running != null
+                && watchedBy.get() != running
+                && watchedBy.getAndSet(running) != running) {
+            running.diagnostics().add(named);
+        }
+        List<CheckRequest> wanted = balancer.wantedChecks();
+        if (running != null && wanted != wantedChecks) {
+            wantedChecks = wanted;
+            running.diagnostics().startChecksSoon();
+        }
+        balancer.takeEvents(it -> add(it, running));
+    }
+
+    private void add(BalancerEvent event, @Nullable RunningNode running) {
+        Optional<CatalogEntry> entry = find(event.target());
+        String name =
+                entry.map(it -> it.instance().qualifiedService() + "/" + it.instance().id())
+                        .orElse(service);
+        LoggingEventBuilder line = log.atInfo().addKeyValue("instance", name);
+        if (entry.isPresent()) {
+            line =
+                    line.addKeyValue(
+                            entry.get().site().isEmpty() ? "member" : "site",
+                            HistoryMemberLookup.where(entry.get()));
+        }
+        switch (event.kind()) {
+            case EJECTED -> {
+                ConnectionFailure failure = ConnectionFailure.valueOf(event.text());
+                line.addKeyValue("failure", failure)
+                        .log(
+                                "Ejected {} at {}, because {}. It gets calls again as soon as a check can connect to it",
+                                name,
+                                event.target(),
+                                text(failure));
+                if (running != null) {
+                    entry.ifPresent(it -> ejected(running, it, failure));
+                }
+            }
+            case OUTLIER_FOUND -> {
+                line.log("{} at {} is an outlier: {}", name, event.target(), event.text());
+                if (running != null) {
+                    entry.ifPresent(it -> addToHistory(running, it, Kind.OUTLIER, event.text()));
+                }
+            }
+            case OUTLIER_CLEARED ->
+                    line.log(
+                            "{} at {} is no longer an outlier: {}",
+                            name,
+                            event.target(),
+                            event.text());
+            case FAILOVER_STARTED ->
+                    log.warn("Calls to {} leave this site: {}", service, event.text());
+            case FAILOVER_ENDED -> log.info("Calls to {} no longer leave this site", service);
+        }
+    }
+
+    private static String text(ConnectionFailure failure) {
+        return switch (failure) {
+            case REFUSED -> "the connection was refused, or there is no route to its host";
+            case TIMED_OUT -> "the connection timed out";
+            case UNKNOWN_HOST -> "its host name is unknown";
+            case TLS -> "the TLS handshake failed";
+            case BROKEN -> "the connection broke";
+        };
+    }
+
+    /**
+     * Records that the load balancer has ejected an instance, and probes the instance's node in
+     * case it has died. Unless the connection merely timed out, the failure is also reported to
+     * that node. This lets a live node warn that it may have registered a wrong address.
+     */
+    private static void ejected(
+            RunningNode running, CatalogEntry entry, ConnectionFailure failure) {
+        addToHistory(running, entry, Kind.EJECTED, failure.name());
+        // Skip instances of other sites. For them, entry.node() is the node in this site that
+        // imported the instance, and that node is not involved in the call.
+        if (entry.site().isEmpty()) {
+            running.checkNow(entry.node().address());
+            if (failure != ConnectionFailure.TIMED_OUT) {
+                running.diagnostics().reportUnreachable(entry.node(), entry.instance());
+            }
+        }
+    }
+
+    private static void addToHistory(
+            RunningNode running, CatalogEntry entry, Kind kind, String detail) {
+        Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
+        HistoryMemberLookup.of(running, entry)
+                .map(member -> new HistoryEntry(now, kind, member).withDetail(detail))
+                .ifPresent(running.diagnostics()::addToHistory);
+    }
+
+    /**
+     * Probes the node of an instance after a call timed out, to find out whether its process is
+     * frozen.
+     */
+    void timedOut(Target target, long nowNanos) {
+        long last = probedNanos.get();
+        if (nowNanos - last >= PROBE_INTERVAL_NANOS && probedNanos.compareAndSet(last, nowNanos)) {
+            find(target)
+                    .filter(entry -> entry.site().isEmpty())
+                    .ifPresent(
+                            entry ->
+                                    node.runningNode()
+                                            .ifPresent(it -> it.checkNow(entry.node().address())));
+        }
+    }
+
+    /**
+     * Finds the catalog entry for an address. Returns empty if the instance has gone, or comes from
+     * another registry.
+     */
+    private Optional<CatalogEntry> find(Target target) {
+        Catalog catalog = node.catalog();
+        return Stream.of(catalog.all(service), catalog.remote(service))
+                .flatMap(List::stream)
+                .filter(entry -> Target.of(entry.instance()).equals(target))
+                .findFirst();
+    }
+}

@@ -1,0 +1,16 @@
+package io.gossipdiscovery.spring.internal.properties;
+
+import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
+
+import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+
+/** Shows which property is invalid, and what to write instead. */
+final class InvalidGossipPropertyFailureAnalyzer
+        extends AbstractFailureAnalyzer<InvalidGossipPropertyException> {
+
+    @Override
+    protected FailureAnalysis analyze(Throwable rootFailure, InvalidGossipPropertyException cause) {
+        return new FailureAnalysis(cause.getMessage() + ".", cause.fix(), cause);
+    }
+}

@@ -1,0 +1,36 @@
+package io.gossipdiscovery.spring.internal.properties;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * How long the application waits for other nodes at startup.
+ *
+ * @param required Whether the application fails to start if it finds no other node within
+ *     'join.timeout'.
+ * @param timeout Maximum time that the application waits at startup for another node, before it
+ *     reports readiness or answers a lookup. It counts from the start of the node. By default, it
+ *     is 30s if 'join.required' is true. Otherwise, only readiness waits by default, for up to 30s,
+ *     and only if a seed beyond loopback does not reply or rejects this node.
+ * @param readySeeds Seeds that name only the nodes which the platform lists as ready, such as a
+ *     second headless Service. If there are such nodes, this application is not ready before it has
+ *     joined one of them.
+ */
+public record JoinProperties(
+        @DefaultValue("false") boolean required,
+        @Nullable Duration timeout,
+        @DefaultValue List<String> readySeeds) {
+
+    private static final Duration REQUIRED_TIMEOUT = Duration.ofSeconds(30);
+
+    /** Returns {@code join.timeout}. If unset, returns 30 s if joining is required, else zero. */
+    public Duration waitingTime() {
+        if (timeout != null) {
+            return timeout;
+        }
+        return required ? REQUIRED_TIMEOUT : Duration.ZERO;
+    }
+}

@@ -1,0 +1,50 @@
+package io.gossipdiscovery.spring.internal.properties;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+import java.time.Duration;
+
+/**
+ * How this application registers itself.
+ *
+ * @param enabled Whether to register this application.
+ * @param host Host name or IP address that callers use, such as the name in the certificate of the
+ *     web server. Default is the address at which other nodes reach this one.
+ * @param scheme Scheme that callers use: 'https' if a proxy adds TLS. Default depends on
+ *     server.ssl.
+ * @param port Port that callers use, for example behind a port mapping or without a web server.
+ *     Default is the port of the web server.
+ * @param healthGroup Name of an actuator health group. While the group is unhealthy, other
+ *     applications do not call this instance. Default is 'readiness' if that group exists. Empty
+ *     for none.
+ * @param healthCheckInterval Time between two checks of the health group, in whole seconds. A check
+ *     that fails is repeated after one second.
+ * @param initialStatus Status with which this application starts. With 'out-of-service', it gets no
+ *     calls until an operator sets its status to UP. Default is 'up', unless
+ *     eureka.instance.initial-status is OUT_OF_SERVICE.
+ * @param statusFile File that is read every second. This application gets calls only while the file
+ *     contains UP. Otherwise, it is out of service.
+ */
+public record RegistrationProperties(
+        @DefaultValue("true") boolean enabled,
+        @Nullable String host,
+        @Nullable Scheme scheme,
+        @Nullable Integer port,
+        @Nullable String healthGroup,
+        @DefaultValue("5s") Duration healthCheckInterval,
+        @Nullable InitialStatus initialStatus,
+        @Nullable String statusFile) {
+
+    /** Whether an application gets calls as soon as it is ready. */
+    public enum InitialStatus {
+        UP,
+        OUT_OF_SERVICE
+    }
+
+    /** Scheme that callers use. */
+    public enum Scheme {
+        HTTP,
+        HTTPS
+    }
+}
