@@ -21,16 +21,16 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * Our own protocol with encrypted packets. Fails if a nonce is used twice: with two such packets,
- * an attacker could forge others. Use one object for each cluster.
+ * The protocol with encrypted packets. Fails if a nonce is used twice: with two such packets, an
+ * attacker could forge others. Use one object for each cluster.
  */
-final class EncryptedSwim implements Protocol.Factory {
+final class EncryptedSwim implements SwimProtocol.Factory {
     private static final String KEY = Base64.getEncoder().encodeToString(new byte[32]);
 
     private final Set<ByteBuffer> nonces = new HashSet<>();
 
     @Override
-    public Protocol create(
+    public SwimProtocol create(
             NodeId self,
             NodeConfig config,
             RandomGenerator random,

@@ -123,9 +123,7 @@ final class NodeOutput implements Outbox, MemberListener {
     @Override
     public void memberChanged(@Nullable Member before, @Nullable Member after) {
         world.invariants().checkForgotten(node, before, after, isRejoining);
-        if (node.reportsReasons()) {
-            world.invariants().checkReason(node, before, after, reasons);
-        }
+        world.invariants().checkReason(node, before, after, reasons);
         world.memberChanged(node, before, after);
         node.cpu().countStep();
         listeners.forEach(it -> it.memberChanged(before, after));

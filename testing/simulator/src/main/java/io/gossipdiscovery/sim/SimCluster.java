@@ -325,7 +325,7 @@ public final class SimCluster {
         return text.toString();
     }
 
-    private void command(int node, String what, ObjLongConsumer<Protocol> action) {
+    private void command(int node, String what, ObjLongConsumer<SwimProtocol> action) {
         command(() -> world.node(node).command(what, action));
     }
 

@@ -73,7 +73,7 @@ public final class SimNode implements Host {
     private NodeOutput output;
 
     @SuppressWarnings("NullAway.Init")
-    private Protocol protocol;
+    private SwimProtocol protocol;
 
     @SuppressWarnings("NullAway.Init")
     private SimClocks clocks;
@@ -212,10 +212,6 @@ public final class SimNode implements Host {
         return world.network().sentBy(index);
     }
 
-    boolean reportsReasons() {
-        return protocol != null && protocol.reportsReasons();
-    }
-
     /** The present generation, or the last one. */
     Generation generation() {
         return generation;
@@ -318,7 +314,7 @@ public final class SimNode implements Host {
     }
 
     /** Passes a command of the application to the running process, with the time on its clock. */
-    void command(String what, ObjLongConsumer<Protocol> command) {
+    void command(String what, ObjLongConsumer<SwimProtocol> command) {
         require(isRunning(), what);
         command.accept(protocol, clocks.nanos());
         inputHandled();

@@ -27,7 +27,7 @@ public final class SimSetup {
     private IntFunction<int[]> seeds = node -> new int[] {0};
     private IntFunction<List<Instance>> instances = SimSetup::oneInstance;
     private LinkQuality quality = LinkQuality.calm();
-    private Protocol.Factory protocol = SwimProtocol::new;
+    private SwimProtocol.Factory protocol = SwimProtocol::new;
     private @Nullable PrintStream traceTo = Boolean.getBoolean("sim.trace") ? System.out : null;
     private TraceListener traceListener = new TraceListener() {};
 
@@ -87,8 +87,8 @@ public final class SimSetup {
         return this;
     }
 
-    /** Sets the protocol that all nodes run. Default is ours. */
-    public SimSetup protocol(Protocol.Factory protocol) {
+    /** Lets a test create the protocol of each process, to observe or alter it. */
+    public SimSetup protocol(SwimProtocol.Factory protocol) {
         this.protocol = protocol;
         return this;
     }
@@ -153,7 +153,7 @@ public final class SimSetup {
         return quality;
     }
 
-    Protocol.Factory protocol() {
+    SwimProtocol.Factory protocol() {
         return protocol;
     }
 

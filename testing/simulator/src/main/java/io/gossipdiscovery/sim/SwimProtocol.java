@@ -1,6 +1,7 @@
 package io.gossipdiscovery.sim;
 
 import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -32,8 +33,22 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/** Our own protocol. Passes every call on to {@link Swim}. */
-public class SwimProtocol implements Protocol {
+/**
+ * The gossip protocol of one simulated process. It passes every call on to {@link Swim}, with the
+ * time on the node's own clock.
+ */
+public class SwimProtocol {
+    /** Creates the protocol for one process. */
+    @FunctionalInterface
+    public interface Factory {
+        SwimProtocol create(
+                NodeId self,
+                NodeConfig config,
+                RandomGenerator random,
+                Outbox outbox,
+                MemberListener listener);
+    }
+
     /** Maximum time that a leaving node waits for the confirmation of its events. */
     private static final long LEAVE_WAIT_NANOS = 2_750_000_000L;
 
@@ -75,30 +90,25 @@ public class SwimProtocol implements Protocol {
         swim = new Swim(self, config, versions, RecordCodec.HINTS, random, outbox, decoder);
     }
 
-    @Override
     public void start(long nowNanos) {
         swim.start(nowNanos, encoder.first());
     }
 
-    @Override
     public void setSeeds(long nowNanos, List<Address> seeds) {
         swim.setSeeds(nowNanos, seeds);
     }
 
-    @Override
     public void setInstances(long nowNanos, List<Instance> instances) {
         swim.setRecords(nowNanos, records(instances, external, links));
         this.instances = instances;
     }
 
-    @Override
     public void setExternal(long nowNanos, List<ExternalInstance> external, List<SiteLink> links) {
         swim.setRecords(nowNanos, records(instances, external, links));
         this.external = external;
         this.links = links;
     }
 
-    @Override
     public void setProblem(long nowNanos, ProblemKind kind, Optional<String> detail) {
         storeProblem(kind, detail);
         swim.setRecords(nowNanos, records(instances, external, links));
@@ -123,111 +133,86 @@ public class SwimProtocol implements Protocol {
         }
     }
 
-    @Override
     public void leave(long nowNanos) {
         swim.leave(nowNanos, LEAVE_WAIT_NANOS);
     }
 
-    @Override
     public void receive(long nowNanos, TransportKind transport, Address from, ByteBuffer packet) {
         swim.receive(nowNanos, transport, from, packet);
         announceTransportFault(nowNanos);
     }
 
-    @Override
     public void tcpAccepted(long nowNanos, Address to) {
         swim.tcpChanged(nowNanos, to, TcpOutcome.ACCEPTED);
     }
 
-    @Override
     public void tcpRefused(long nowNanos, Address to) {
         swim.tcpChanged(nowNanos, to, TcpOutcome.REFUSED);
     }
 
-    @Override
     public void lifelineBroken(long nowNanos, Address to) {
         swim.tcpChanged(nowNanos, to, TcpOutcome.LIFELINE_BROKEN);
     }
 
-    @Override
     public void checkNow(long nowNanos, Address member) {
         swim.checkNow(nowNanos, member);
     }
 
-    @Override
     public void awaitVisible(long nowNanos, long waitId, double fraction, long timeoutNanos) {
         swim.awaitVisible(nowNanos, waitId, fraction, timeoutNanos);
     }
 
-    @Override
     public void publish(long nowNanos, String name, byte[] payload) {
         swim.publish(nowNanos, name, payload);
     }
 
-    @Override
     public void query(long nowNanos, Message.Query query, long timeoutNanos) {
         List<NodeId> live =
                 members().stream().filter(it -> it.status().isLive()).map(Member::id).toList();
         swim.query(nowNanos, query, live, timeoutNanos);
     }
 
-    @Override
     public void respond(long nowNanos, NodeId asker, Message.QueryResponse response) {
         swim.respond(nowNanos, asker, response);
     }
 
-    @Override
     public void compareClocks(long nowNanos, long wallClockMillis) {
         swim.compareClocks(nowNanos, wallClockMillis);
     }
 
-    @Override
     public void advance(long nowNanos) {
         swim.advance(nowNanos);
         announceTransportFault(nowNanos);
     }
 
-    @Override
     public long nextDeadlineNanos() {
         return swim.nextDeadlineNanos();
     }
 
-    @Override
     public NodeId self() {
         return swim.self();
     }
 
-    @Override
     public List<Member> members() {
         return decoder.members();
     }
 
-    @Override
     public long viewHash() {
         return swim.viewHash();
     }
 
-    @Override
-    public boolean reportsReasons() {
-        return true;
-    }
-
-    @Override
     public boolean expectsMembers() {
         return swim.expectsMembers();
     }
 
-    @Override
     public boolean hasViewOfPeer() {
         return swim.hasViewOfPeer();
     }
 
-    @Override
     public boolean isIsolated() {
         return swim.isIsolated();
     }
 
-    @Override
     public int localHealth() {
         return swim.localHealth();
     }

@@ -14,7 +14,6 @@ import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.scenarios.Scenario;
-import io.gossipdiscovery.sim.Protocol;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SwimProtocol;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
@@ -173,12 +172,12 @@ class ExplanationTest {
     }
 
     /** Our protocol. Node 0 remembers what happens, as a real node does. */
-    private static final class Witness implements Protocol.Factory {
+    private static final class Witness implements SwimProtocol.Factory {
         private @Nullable SimCluster cluster;
         private @Nullable History history;
 
         @Override
-        public Protocol create(
+        public SwimProtocol create(
                 NodeId self,
                 NodeConfig config,
                 RandomGenerator random,

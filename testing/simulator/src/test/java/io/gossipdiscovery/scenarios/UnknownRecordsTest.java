@@ -18,7 +18,6 @@ import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.SiteLink;
-import io.gossipdiscovery.sim.Protocol;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SwimProtocol;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
@@ -92,7 +91,7 @@ class UnknownRecordsTest {
         cluster.runUntil(() -> written.equals(read.get(SimAddresses.of(READER))), LIMIT);
     }
 
-    private Protocol protocol(
+    private SwimProtocol protocol(
             NodeId self,
             NodeConfig config,
             RandomGenerator random,

@@ -8,7 +8,6 @@ import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.sim.Protocol;
 import io.gossipdiscovery.sim.SwimProtocol;
 
 import java.nio.ByteBuffer;
@@ -42,7 +41,7 @@ record Release(WireVersions versions, boolean hasAdditions, boolean breaksRules)
     }
 
     /** Creates a process, which tells {@code sent} the receiver and version of each packet. */
-    Protocol create(
+    SwimProtocol create(
             NodeId self,
             NodeConfig config,
             RandomGenerator random,
