@@ -90,6 +90,7 @@ jobs:
             **/surefire-reports
             **/failsafe-reports
             sample-app/target/logs
+            testing/registry-tests/target/clients
 
   # These suites use the runner's Docker engine, so they do not run in a container.
   platform:

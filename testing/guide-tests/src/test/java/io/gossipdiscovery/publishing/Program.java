@@ -3,6 +3,8 @@ package io.gossipdiscovery.publishing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.network.ChildProcess;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,14 +27,14 @@ final class Program implements AutoCloseable {
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Path folder;
-    private final Process process;
+    private final ChildProcess process;
 
     Program(Path project, String... arguments) throws IOException {
         folder = Files.createTempDirectory(project, "run");
         List<String> command =
                 new ArrayList<>(
                         List.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                ChildProcess.java(),
                                 "-XX:TieredStopAtLevel=1",
                                 "-jar",
                                 project.resolve("target/application.jar").toString(),
@@ -42,32 +44,30 @@ final class Program implements AutoCloseable {
                                 "--server.tomcat.accesslog.rotate=false",
                                 "--server.tomcat.accesslog.directory=" + folder));
         command.addAll(List.of(arguments));
-        process =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("output.txt").toFile())
-                        .start();
+        process = ChildProcess.start(new ProcessBuilder(command), folder.resolve("output.txt"));
     }
 
     String get(String path) throws IOException, InterruptedException {
         awaitStartOrEnd();
-        Matcher port = PORT.matcher(output());
-        assertThat(port.find()).as(output()).isTrue();
+        Matcher port = PORT.matcher(process.output());
+        assertThat(port.find()).as(process.output()).isTrue();
         URI uri = URI.create("http://127.0.0.1:" + port.group(1) + path);
         HttpResponse<String> response =
                 http.send(
                         HttpRequest.newBuilder(uri).timeout(LIMIT).build(),
                         HttpResponse.BodyHandlers.ofString());
-        assertThat(response.statusCode()).as("%s%n%s", response.body(), output()).isEqualTo(200);
+        assertThat(response.statusCode())
+                .as("%s%n%s", response.body(), process.output())
+                .isEqualTo(200);
         return response.body();
     }
 
     /** Asserts that the start fails, and returns what the process has printed. */
-    String failure() throws IOException {
+    String failure() {
         awaitStartOrEnd();
-        assertThat(process.isAlive()).as(output()).isFalse();
-        assertThat(process.exitValue()).as(output()).isNotZero();
-        return output();
+        assertThat(process.isAlive()).as(process.output()).isFalse();
+        assertThat(process.end(LIMIT)).as(process.output()).isNotZero();
+        return process.output();
     }
 
     /** Returns a line for each HTTP request that the process has answered. */
@@ -76,15 +76,12 @@ final class Program implements AutoCloseable {
     }
 
     private void awaitStartOrEnd() {
-        await().atMost(LIMIT).until(() -> !process.isAlive() || PORT.matcher(output()).find());
-    }
-
-    private String output() throws IOException {
-        return Files.readString(folder.resolve("output.txt"));
+        await().atMost(LIMIT)
+                .until(() -> !process.isAlive() || PORT.matcher(process.output()).find());
     }
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        process.close();
     }
 }

@@ -2,17 +2,19 @@ package io.gossipdiscovery.publishing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.network.ChildProcess;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +35,7 @@ final class Workspace implements AutoCloseable {
     private static final String MAVEN = "3.9.11";
 
     /** Only ends a build that hangs. */
-    private static final int LIMIT_MINUTES = 30;
+    private static final Duration LIMIT = Duration.ofMinutes(30);
 
     private static final Set<String> NOT_COPIED = Set.of(".git", "target", "node_modules");
 
@@ -131,29 +133,17 @@ final class Workspace implements AutoCloseable {
         }
         try {
             Path output = Files.createTempFile(folder, "output", ".txt");
-            ProcessBuilder builder =
-                    new ProcessBuilder(command)
-                            .directory(directory.toFile())
-                            .redirectErrorStream(true)
-                            .redirectOutput(output.toFile());
+            ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
             builder.environment().put("GNUPGHOME", folder.resolve("gnupg").toString());
             builder.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
             // Maven's start script would take the outer build's folder for that of this one.
             builder.environment().remove("MAVEN_BASEDIR");
             builder.environment().remove("MAVEN_GPG_PASSPHRASE");
-            Process process = builder.start();
-            process.getOutputStream().close();
-            if (!process.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES)) {
-                process.descendants().forEach(ProcessHandle::destroyForcibly);
-                process.destroyForcibly();
-                throw new AssertionError(command + " did not end:\n" + Files.readString(output));
+            try (ChildProcess process = ChildProcess.start(builder, output)) {
+                return new Result(process.end(LIMIT), process.output());
             }
-            return new Result(process.exitValue(), Files.readString(output));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
         }
     }
 

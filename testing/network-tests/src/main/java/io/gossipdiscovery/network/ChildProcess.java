@@ -4,22 +4,27 @@ import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** A process that reads commands from its standard input, one per line, and prints lines. */
+/** A process of a test or a benchmark. Its output goes to a consumer or to a log file. */
 public final class ChildProcess implements AutoCloseable {
     private static final Duration END_LIMIT = Duration.ofSeconds(120);
 
     private final Process process;
     private final BufferedWriter commands;
+    private final Optional<Path> log;
 
-    private ChildProcess(Process process) {
+    private ChildProcess(Process process, Optional<Path> log) {
         this.process = process;
+        this.log = log;
         commands = process.outputWriter();
     }
 
@@ -33,10 +38,19 @@ public final class ChildProcess implements AutoCloseable {
             Thread reader = new Thread(() -> read(process, output), "output-" + process.pid());
             reader.setDaemon(true);
             reader.start();
-            return new ChildProcess(process);
+            return new ChildProcess(process, Optional.empty());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /**
+     * Starts a process that writes both of its streams to a log. It is killed when this JVM ends.
+     */
+    public static ChildProcess start(ProcessBuilder builder, Path log) throws IOException {
+        Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+        return new ChildProcess(process, Optional.of(log));
     }
 
     /**
@@ -64,6 +78,15 @@ public final class ChildProcess implements AutoCloseable {
             lines.lines().forEach(output);
         } catch (IOException | UncheckedIOException e) {
             // The process was killed while it printed.
+        }
+    }
+
+    /** Returns what the process has written to its log so far. */
+    public String output() {
+        try {
+            return new String(Files.readAllBytes(log.orElseThrow()), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -99,6 +122,14 @@ public final class ChildProcess implements AutoCloseable {
         return signal("TERM");
     }
 
+    /**
+     * Sends SIGTERM, or kills the process on Windows. Waits for the end and returns the exit code.
+     */
+    public int stop(Duration limit) {
+        process.destroy();
+        return awaitEnd(limit);
+    }
+
     private long signal(String name) {
         long before = System.nanoTime();
         Shell.runOrFail("", List.of("sh", "-c", "kill -" + name + " " + process.pid()));
@@ -121,28 +152,45 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Closes the standard input, which ends the program, and waits until it has ended. */
     public void end() {
+        end(END_LIMIT);
+    }
+
+    /** Closes the standard input, waits for the end of the process and returns its exit code. */
+    public int end(Duration limit) {
         try {
             commands.close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        awaitEnd();
+        return awaitEnd(limit);
     }
 
     public void awaitEnd() {
+        awaitEnd(END_LIMIT);
+    }
+
+    private int awaitEnd(Duration limit) {
         try {
-            if (!process.waitFor(END_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-                throw new IllegalStateException("Process " + process.pid() + " does not end");
+            if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
+                String output = log.isPresent() ? ":\n" + output() : "";
+                throw new IllegalStateException(
+                        "Process " + process.pid() + " does not end" + output);
             }
+            return process.exitValue();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);
         }
     }
 
+    /**
+     * Kills the process and its descendants, such as the workers of nginx, and waits for its end.
+     */
     @Override
     public void close() {
+        List<ProcessHandle> descendants = isAlive() ? descendants() : List.of();
         process.destroyForcibly();
+        descendants.forEach(ProcessHandle::destroyForcibly);
         awaitEnd();
     }
 }

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.registries;
 
+import static io.gossipdiscovery.network.Ports.freePort;
 import static io.gossipdiscovery.registries.Application.operate;
 import static io.gossipdiscovery.registries.Application.port;
 import static io.gossipdiscovery.registries.Registry.EUREKA;
@@ -98,7 +99,7 @@ class HabitsTest {
 
     @Test
     void beansFindAndCallOthersAndKnowTheirPortWhileTheyAreCreated() {
-        int port = Servers.freePorts(1)[0];
+        int port = freePort();
 
         ConfigurableApplicationContext shop =
                 start(builder(EarlyBeans.class), "server.port=" + port);
@@ -230,7 +231,7 @@ class HabitsTest {
                                 keys.toString())
                         .start();
         assertThat(process.waitFor()).isZero();
-        int port = Servers.freePorts(1)[0];
+        int port = freePort();
 
         start(
                 builder(),

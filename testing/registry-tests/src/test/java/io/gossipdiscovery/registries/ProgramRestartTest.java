@@ -1,9 +1,12 @@
 package io.gossipdiscovery.registries;
 
+import static io.gossipdiscovery.network.Ports.freePort;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossipdiscovery.network.ChildProcess;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
@@ -19,8 +22,6 @@ import org.springframework.web.client.RestClient;
 
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,14 +63,14 @@ class ProgramRestartTest {
             HTTPServer(("127.0.0.1", int(sys.argv[1])), Handler).serve_forever()
             """;
 
-    private final List<Process> processes = new ArrayList<>();
+    private final List<ChildProcess> processes = new ArrayList<>();
     private final Map<String, Integer> answers = new ConcurrentHashMap<>();
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService load = Executors.newScheduledThreadPool(2);
 
     @TempDir private Path folder;
 
-    private record Program(Process server, Process agent) {}
+    private record Program(ChildProcess server, ChildProcess agent) {}
 
     @EnableAutoConfiguration
     static class Caller {
@@ -83,7 +84,7 @@ class ProgramRestartTest {
     @AfterEach
     void stop() {
         load.shutdownNow();
-        processes.forEach(Process::destroyForcibly);
+        processes.forEach(ChildProcess::close);
     }
 
     @Test
@@ -110,8 +111,8 @@ class ProgramRestartTest {
             awaitCalls("old-1");
 
             for (int i = 0; i < old.length; i++) {
-                assertThat(terminate(old[i].agent())).isZero();
-                terminate(old[i].server());
+                assertThat(old[i].agent().stop(LIMIT)).isZero();
+                old[i].server().stop(LIMIT);
                 run(seed, ports[i], "new-" + i);
                 awaitCalls("new-" + i);
             }
@@ -139,7 +140,7 @@ class ProgramRestartTest {
 
     private Program run(String seed, int port, String name) throws IOException {
         List<String> agent = new ArrayList<>();
-        agent.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        agent.add(ChildProcess.java());
         agent.addAll(List.of("-XX:TieredStopAtLevel=1", "-jar", JAR.toString(), "agent"));
         agent.addAll(List.of("--seed", seed, "--bind-port", "0"));
         agent.addAll(List.of("--service", "orders=" + port, "--health", "/"));
@@ -148,18 +149,9 @@ class ProgramRestartTest {
                 start(agent, name + "-agent"));
     }
 
-    private static int terminate(Process process) throws InterruptedException {
-        process.destroy();
-        assertThat(process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
-        return process.exitValue();
-    }
-
-    private Process start(List<String> command, String name) throws IOException {
-        Process process =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve(name).toFile())
-                        .start();
+    private ChildProcess start(List<String> command, String name) throws IOException {
+        ChildProcess process =
+                ChildProcess.start(new ProcessBuilder(command), folder.resolve(name));
         processes.add(process);
         return process;
     }
@@ -181,11 +173,5 @@ class ProgramRestartTest {
     private void awaitCalls(String name) {
         await().atMost(LIMIT)
                 .until(() -> answers.getOrDefault(name, 0) >= 20 || !failures.isEmpty());
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -1,11 +1,14 @@
 package io.gossipdiscovery.registries;
 
+import static io.gossipdiscovery.network.Ports.freePort;
+
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.network.ChildProcess;
+import io.gossipdiscovery.registries.clients.Programs;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -14,10 +17,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.client.RestClient;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,7 +52,7 @@ final class Servers implements AutoCloseable {
     private final String cluster = "test-" + UUID.randomUUID();
     private GossipDiscovery seed;
     private ConfigurableApplicationContext eureka;
-    private Process consul;
+    private ChildProcess consul;
     private int consulPort;
 
     /**
@@ -139,29 +138,21 @@ final class Servers implements AutoCloseable {
     /** Skips the test if the program {@code consul} is not on the PATH. */
     int consulPort() {
         if (consul == null) {
-            int[] ports = freePorts(3);
-            try {
-                Path log = Files.createTempFile(Path.of("target"), "consul", ".log");
-                consul =
-                        new ProcessBuilder(
-                                        "consul",
-                                        "agent",
-                                        "-dev",
-                                        "-bind=127.0.0.1",
-                                        "-dns-port=-1",
-                                        "-grpc-port=-1",
-                                        "-serf-wan-port=-1",
-                                        "-http-port=" + ports[0],
-                                        "-server-port=" + ports[1],
-                                        "-serf-lan-port=" + ports[2],
-                                        "-hcl=disable_update_check=true")
-                                .redirectErrorStream(true)
-                                .redirectOutput(log.toFile())
-                                .start();
-            } catch (IOException e) {
-                abort("needs the program consul: " + e.getMessage());
-            }
-            consulPort = ports[0];
+            consulPort = freePort();
+            consul =
+                    Programs.start(
+                            Path.of("."),
+                            "consul",
+                            "agent",
+                            "-dev",
+                            "-bind=127.0.0.1",
+                            "-dns-port=-1",
+                            "-grpc-port=-1",
+                            "-serf-wan-port=-1",
+                            "-http-port=" + consulPort,
+                            "-server-port=" + freePort(),
+                            "-serf-lan-port=" + freePort(),
+                            "-hcl=disable_update_check=true");
             String nodes = "http://127.0.0.1:" + consulPort + "/v1/catalog/nodes";
             await().atMost(LIMIT)
                     .ignoreExceptions()
@@ -177,29 +168,13 @@ final class Servers implements AutoCloseable {
         return consulPort;
     }
 
-    /** For programs and settings that cannot take port 0. */
-    static int[] freePorts(int count) {
-        List<ServerSocket> sockets = new ArrayList<>();
-        try {
-            for (int i = 0; i < count; i++) {
-                sockets.add(new ServerSocket(0));
-            }
-            for (ServerSocket socket : sockets) {
-                socket.close();
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return sockets.stream().mapToInt(ServerSocket::getLocalPort).toArray();
-    }
-
     @Override
     public void close() {
         if (eureka != null) {
             eureka.close();
         }
         if (consul != null) {
-            consul.destroyForcibly();
+            consul.close();
         }
         if (seed != null) {
             seed.close();

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.bench.calls;
 
+import static io.gossipdiscovery.network.Ports.freePort;
+
 import io.gossipdiscovery.network.ChildProcess;
 import io.gossipdiscovery.network.RealCluster;
 
@@ -16,7 +18,7 @@ final class ConsulAgent {
 
     /** Returns when the server accepts registrations. */
     static Discovery.Server start() {
-        String port = Machine.freePort();
+        String port = Integer.toString(freePort());
         List<String> command =
                 List.of(
                         "consul",
@@ -24,8 +26,8 @@ final class ConsulAgent {
                         "-dev",
                         "-hcl=disable_update_check=true",
                         "-http-port=" + port,
-                        "-server-port=" + Machine.freePort(),
-                        "-serf-lan-port=" + Machine.freePort(),
+                        "-server-port=" + freePort(),
+                        "-serf-lan-port=" + freePort(),
                         "-serf-wan-port=-1",
                         "-dns-port=-1",
                         "-grpc-port=-1");

@@ -1,7 +1,8 @@
 package io.gossipdiscovery.bench.outlier;
 
+import static io.gossipdiscovery.network.Ports.freePort;
+
 import io.gossipdiscovery.bench.calls.AppProcess;
-import io.gossipdiscovery.bench.calls.Machine;
 
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -40,7 +41,7 @@ final class Applications implements AutoCloseable {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final String cluster = "bench-" + UUID.randomUUID();
-    private final String seedPort = Machine.freePort();
+    private final String seedPort = Integer.toString(freePort());
     private final List<AppProcess> providers = new ArrayList<>();
     private final AppProcess callers;
 

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.bench.outlier;
 
-import io.gossipdiscovery.bench.calls.Machine;
+import static io.gossipdiscovery.network.Ports.freePort;
+
 import io.gossipdiscovery.network.ChildProcess;
 import io.gossipdiscovery.network.RealCluster;
 
@@ -29,7 +30,7 @@ record Haproxy(String port, ChildProcess process) implements AutoCloseable {
 
     /** Writes the configuration to a file, and returns when the proxy accepts connections. */
     static Haproxy start(Path file, List<String> providers, String healthPath) throws IOException {
-        String port = Machine.freePort();
+        String port = Integer.toString(freePort());
         StringBuilder configuration = new StringBuilder(CONFIGURATION.formatted(port, healthPath));
         for (String provider : providers) {
             configuration.append("    server p%1$s 127.0.0.1:%1$s\n".formatted(provider));

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.registries.clients;
 
+import io.gossipdiscovery.network.ChildProcess;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,7 +37,7 @@ public enum SpringLine {
      * @param starter {@link #EUREKA} or {@link #CONSUL}
      * @param settings each has the form {@code name=value}. A later one overrides an earlier one
      */
-    public Child start(String starter, String name, int port, List<String> settings) {
+    public ChildProcess start(String starter, String name, int port, List<String> settings) {
         List<String> all = new ArrayList<>();
         all.add("spring.application.name=" + name);
         all.add("server.address=127.0.0.1");
@@ -47,7 +49,7 @@ public enum SpringLine {
         all.forEach(pair -> arguments.put(pair.substring(0, pair.indexOf('=')), "--" + pair));
         try {
             String classPath = classPath(starter);
-            return Child.java(name, classPath, OldApplication.class, arguments.values());
+            return Programs.java(name, classPath, OldApplication.class, arguments.values());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -55,12 +57,13 @@ public enum SpringLine {
 
     /** Asks Maven the first time. Test classes that run at the same time may both do so. */
     private synchronized String classPath(String starter) throws IOException {
-        Path known = Child.FOLDER.resolve(starter + "-" + boot + "-" + cloud + ".txt");
-        Path folder = Files.createTempDirectory(Files.createDirectories(Child.FOLDER), "spring");
+        Path known = Programs.FOLDER.resolve(starter + "-" + boot + "-" + cloud + ".txt");
+        Path folder = Files.createTempDirectory(Files.createDirectories(Programs.FOLDER), "spring");
         if (!Files.exists(known)) {
             copy("/clients/pom.xml", folder.resolve("pom.xml"));
             Path output = folder.resolve("class-path.txt");
-            Child.run(
+            Programs.run(
+                    Path.of("."),
                     "mvn",
                     "--batch-mode",
                     "--quiet",

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.registries.eureka;
 
+import static io.gossipdiscovery.network.Ports.freePort;
+
 import com.sun.net.httpserver.HttpServer;
 
 import io.gossipdiscovery.bridge.internal.Bridge;
@@ -8,8 +10,9 @@ import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.registries.clients.Child;
+import io.gossipdiscovery.network.ChildProcess;
 import io.gossipdiscovery.registries.clients.OldApplication;
+import io.gossipdiscovery.registries.clients.Programs;
 import io.gossipdiscovery.registries.clients.SpringLine;
 
 import org.awaitility.Awaitility;
@@ -22,7 +25,6 @@ import org.springframework.cloud.netflix.eureka.server.EnableEurekaServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -78,14 +80,6 @@ final class Company implements AutoCloseable {
                 .ignoreExceptions();
     }
 
-    static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     static String url(int port) {
         return "http://127.0.0.1:" + port + "/eureka/";
     }
@@ -133,10 +127,10 @@ final class Company implements AutoCloseable {
     }
 
     /** Starts a bridge in a process of its own. */
-    Child bridgeProcess(int port) {
+    ChildProcess bridgeProcess(int port) {
         List<String> arguments =
                 List.of(config.cluster(), observer.self().address().toString(), "" + port);
-        return add(Child.java("bridge", CLASS_PATH, BridgeProcess.class, arguments));
+        return add(Programs.java("bridge", CLASS_PATH, BridgeProcess.class, arguments));
     }
 
     /** Takes the cluster, a seed and the port. */
@@ -152,7 +146,7 @@ final class Company implements AutoCloseable {
     }
 
     /** Starts a real Eureka server in a process of its own, and waits until it answers. */
-    Child eurekaServer(int port, String... more) {
+    ChildProcess eurekaServer(int port, String... more) {
         List<String> settings = new ArrayList<>(List.of(more));
         settings.addAll(
                 List.of(
@@ -163,8 +157,8 @@ final class Company implements AutoCloseable {
                         "eureka.instance.hostname=localhost", // its default peer, so it has none
                         "eureka.server.use-read-only-response-cache=false",
                         "eureka.server.wait-time-in-ms-when-sync-empty=0"));
-        Child server =
-                add(Child.java("eureka", CLASS_PATH, EurekaServer.class, arguments(settings)));
+        ChildProcess server =
+                add(Programs.java("eureka", CLASS_PATH, EurekaServer.class, arguments(settings)));
         await().until(() -> !Http.get(port, "/eureka/apps").isEmpty());
         return server;
     }
@@ -190,7 +184,7 @@ final class Company implements AutoCloseable {
     }
 
     /** Starts an application without the library, and returns at once. */
-    Child old(SpringLine line, String name, int port, Integer... servers) {
+    ChildProcess old(SpringLine line, String name, int port, Integer... servers) {
         return add(line.start(SpringLine.EUREKA, name, port, eurekaClient(servers)));
     }
 
@@ -251,7 +245,7 @@ final class Company implements AutoCloseable {
      * its short interval, which happens at each stop: the client waits for 3 s and blocks the task.
      * The task's next run may then be rejected, because the client has shut down its executor.
      */
-    static List<String> complaints(Child child) {
+    static List<String> complaints(ChildProcess child) {
         return child.output()
                 .lines()
                 .filter(

@@ -1,15 +1,16 @@
 package io.gossipdiscovery.registries.eureka;
 
+import static io.gossipdiscovery.network.Ports.freePort;
 import static io.gossipdiscovery.registries.eureka.Company.await;
 import static io.gossipdiscovery.registries.eureka.Company.awaitKnown;
 import static io.gossipdiscovery.registries.eureka.Company.complaints;
-import static io.gossipdiscovery.registries.eureka.Company.freePort;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.registries.clients.Child;
+import io.gossipdiscovery.network.ChildProcess;
 import io.gossipdiscovery.registries.clients.OldApplication;
+import io.gossipdiscovery.registries.clients.Programs;
 import io.gossipdiscovery.registries.clients.SpringLine;
 import io.gossipdiscovery.registries.eureka.Company.Agent;
 
@@ -76,8 +77,9 @@ class EurekaClientsTest {
 
     @Test
     void eurekaJsClient() {
-        String modules = Child.FOLDER.resolve("eureka-js").toString();
-        Child.run(
+        String modules = Programs.FOLDER.resolve("eureka-js").toString();
+        Programs.run(
+                Path.of("."),
                 "npm",
                 "install",
                 "--prefix",
@@ -96,7 +98,7 @@ class EurekaClientsTest {
         lives(
                 "js",
                 port,
-                () -> company.add(Child.start("js", command)),
+                () -> company.add(Programs.start("js", command)),
                 () -> followsAReplacement(port));
     }
 
@@ -136,8 +138,8 @@ class EurekaClientsTest {
     }
 
     /** Starts a client, kills and cancels it, starts it again, and stops it. */
-    private void lives(String name, int port, Supplier<Child> start, Runnable work) {
-        Child first = start.get();
+    private void lives(String name, int port, Supplier<ChildProcess> start, Runnable work) {
+        ChildProcess first = start.get();
         awaitKnown(modern, name, port);
         awaitKnown(port, "modern", modern);
         assertThat(Http.get(modern, "/call/" + name)).isEqualTo("hello");
@@ -155,10 +157,10 @@ class EurekaClientsTest {
                 .isEqualTo(200);
         awaitKnown(modern, name);
 
-        Child second = start.get();
+        ChildProcess second = start.get();
         awaitKnown(modern, name, port);
         awaitKnown(port, "modern", modern);
-        second.stop();
+        second.stop(Programs.END_LIMIT);
         await().until(() -> company.observer.catalog().all(name).isEmpty());
         assertThat(complaints(second)).isEmpty();
         assertThat(agent.bridge().counters())
@@ -215,7 +217,7 @@ class EurekaClientsTest {
                         "--config.file=" + config,
                         "--storage.tsdb.path=" + folder.resolve("data"),
                         "--web.listen-address=127.0.0.1:" + port);
-        try (Child prometheus = Child.start("prometheus", command)) {
+        try (ChildProcess prometheus = Programs.start("prometheus", command)) {
             await().untilAsserted(
                             () ->
                                     assertThat(Http.get(port, "/api/v1/targets"))
@@ -237,9 +239,9 @@ class EurekaClientsTest {
         List<String> settings = new ArrayList<>(Company.eurekaClient(agent.port()));
         settings.add("logging.level.com.netflix=info");
         List<String> arguments = company.withStarter("both", port, settings);
-        Child both =
+        ChildProcess both =
                 company.add(
-                        Child.java("both", Company.CLASS_PATH, OldApplication.class, arguments));
+                        Programs.java("both", Company.CLASS_PATH, OldApplication.class, arguments));
         awaitKnown(port, "modern", modern);
         await().until(() -> Http.get(port, "/actuator/serviceregistry").contains("UP"));
         await().until(
@@ -260,7 +262,7 @@ class EurekaClientsTest {
                                                 catalog.all("both").stream()
                                                         .filter(it -> it.isExternal())
                                                         .count())));
-        both.stop();
+        both.stop(Programs.END_LIMIT);
         await().until(() -> company.observer.catalog().all("both").isEmpty());
         assertThat(external).containsOnly(0);
         assertThat(both.output()).contains("registration status: 204", "deregister  status: 200");

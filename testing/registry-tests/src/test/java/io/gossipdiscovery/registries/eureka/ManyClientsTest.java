@@ -1,12 +1,13 @@
 package io.gossipdiscovery.registries.eureka;
 
+import static io.gossipdiscovery.network.Ports.freePort;
 import static io.gossipdiscovery.registries.eureka.Company.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.registries.clients.Child;
+import io.gossipdiscovery.network.ChildProcess;
 import io.gossipdiscovery.registries.eureka.Company.Agent;
 
 import org.junit.jupiter.api.Test;
@@ -22,8 +23,8 @@ class ManyClientsTest {
     void noInstanceIsEverMissingIfOneOfTwoBridgesIsKilled() {
         try (Company company = new Company()) {
             Agent survivor = company.firstBridge(0);
-            int port = Company.freePort();
-            Child victim = company.bridgeProcess(port);
+            int port = freePort();
+            ChildProcess victim = company.bridgeProcess(port);
             await().until(() -> !Http.get(port, "/eureka/apps").isEmpty());
             int served = company.answering("hello");
             for (int i = 0; i < CLIENTS; i++) {

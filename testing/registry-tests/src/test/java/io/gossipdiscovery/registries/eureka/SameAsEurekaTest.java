@@ -1,5 +1,6 @@
 package io.gossipdiscovery.registries.eureka;
 
+import static io.gossipdiscovery.network.Ports.freePort;
 import static io.gossipdiscovery.registries.eureka.Company.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -68,7 +69,7 @@ class SameAsEurekaTest {
     private static final int SHORT_LEASE = 3;
 
     private final Company company = new Company();
-    private final int eureka = Company.freePort();
+    private final int eureka = freePort();
     private final int bridge = company.firstBridge(0).port();
     private final List<Integer> bridges = List.of(bridge, company.bridge(0).awaitReady().port());
 

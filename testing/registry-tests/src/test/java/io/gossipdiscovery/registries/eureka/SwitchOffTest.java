@@ -1,13 +1,13 @@
 package io.gossipdiscovery.registries.eureka;
 
+import static io.gossipdiscovery.network.Ports.freePort;
 import static io.gossipdiscovery.registries.eureka.Company.await;
 import static io.gossipdiscovery.registries.eureka.Company.awaitKnown;
-import static io.gossipdiscovery.registries.eureka.Company.freePort;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.registries.clients.Child;
+import io.gossipdiscovery.network.ChildProcess;
 import io.gossipdiscovery.registries.clients.SpringLine;
 import io.gossipdiscovery.registries.eureka.Company.Agent;
 
@@ -46,7 +46,7 @@ class SwitchOffTest {
 
     @Test
     void twoBridgesTakeTheAddressOfALoadBalancer() throws IOException {
-        Child server = company.eurekaServer(eureka);
+        ChildProcess server = company.eurekaServer(eureka);
         SharedAddress address = company.add(new SharedAddress(eureka));
         startOld(SpringLine.BOOT_2_7, address.port());
         startOld(SpringLine.BOOT_3_5, address.port());
@@ -66,7 +66,7 @@ class SwitchOffTest {
 
     @Test
     void bridgesTakeTheServersPortAndRestartOneByOneAndTogether() {
-        Child server = company.eurekaServer(eureka);
+        ChildProcess server = company.eurekaServer(eureka);
         int spare = freePort(); // the second URL of the clients, whose server is switched off first
         for (int i = 0; i < 4; i++) {
             startOld(SpringLine.values()[i % 3], eureka, spare);

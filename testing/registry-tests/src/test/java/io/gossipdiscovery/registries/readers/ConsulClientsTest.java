@@ -1,5 +1,6 @@
 package io.gossipdiscovery.registries.readers;
 
+import static io.gossipdiscovery.network.Ports.freePort;
 import static io.gossipdiscovery.registries.readers.Shop.FIRST;
 import static io.gossipdiscovery.registries.readers.Shop.SECOND;
 
@@ -16,6 +17,8 @@ import io.gossipdiscovery.internal.report.PrometheusTargets;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.network.ChildProcess;
+import io.gossipdiscovery.registries.clients.Programs;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -81,7 +84,7 @@ class ConsulClientsTest {
             """;
 
     private final Shop shop = new Shop();
-    private final int port = Program.freePort();
+    private final int port = freePort();
     @TempDir Path directory;
 
     /** The programs that use blocking queries. */
@@ -96,7 +99,7 @@ class ConsulClientsTest {
         shop.close();
     }
 
-    private Program start(Client client, int consulPort) throws Exception {
+    private ChildProcess start(Client client, int consulPort) throws Exception {
         String text =
                 switch (client) {
                     case TRAEFIK -> TRAEFIK;
@@ -109,9 +112,9 @@ class ConsulClientsTest {
         }
         if (client == Client.TRAEFIK) {
             Files.writeString(directory.resolve("traefik.yml"), configuration);
-            return new Program(directory, "traefik", "--configfile=traefik.yml");
+            return Programs.start(directory, "traefik", "--configfile=traefik.yml");
         }
-        Program.run(
+        Programs.run(
                 directory,
                 "npm",
                 "install",
@@ -120,12 +123,12 @@ class ConsulClientsTest {
                 "--no-audit",
                 "--prefix=.",
                 "consul@2.0.1");
-        return new Program(directory, "node", "-e", configuration);
+        return Programs.start(directory, "node", "-e", configuration);
     }
 
-    private Program prometheus(String configuration) throws Exception {
+    private ChildProcess prometheus(String configuration) throws Exception {
         Files.writeString(directory.resolve("prometheus.yml"), configuration);
-        return new Program(
+        return Programs.start(
                 directory,
                 "prometheus",
                 "--config.file=prometheus.yml",
@@ -133,12 +136,22 @@ class ConsulClientsTest {
                 "--web.listen-address=127.0.0.1:" + port);
     }
 
-    private Collection<String> hosts(Client client, Program program) throws Exception {
+    private Collection<String> hosts(Client client, ChildProcess program) throws Exception {
         return switch (client) {
             case TRAEFIK -> Shop.call(port, 10);
             case PROMETHEUS -> targets();
-            case NPM_CONSUL -> program.lastWords("orders:");
+            case NPM_CONSUL -> lastWords(program, "orders:");
         };
+    }
+
+    /** Returns the words of the last line that begins with the prefix, without that. */
+    private static List<String> lastWords(ChildProcess program, String prefix) {
+        return program.output()
+                .lines()
+                .filter(line -> line.startsWith(prefix))
+                .reduce((earlier, later) -> later)
+                .map(line -> List.of(line.substring(prefix.length()).strip().split(" ")))
+                .orElse(List.of());
     }
 
     private List<String> targets() throws Exception {
@@ -168,7 +181,7 @@ class ConsulClientsTest {
     @EnumSource(names = {"PROMETHEUS", "NPM_CONSUL"})
     void followsChanges(Client client) throws Exception {
         shop.start(shop.serve(FIRST));
-        try (Program program = start(client, shop.port(Api.CONSUL))) {
+        try (ChildProcess program = start(client, shop.port(Api.CONSUL))) {
             shop.assertFollowsChanges(() -> hosts(client, program));
 
             assertThat(program.output()).doesNotContain("ERR", "Error", "level=error");
@@ -186,7 +199,7 @@ class ConsulClientsTest {
                 Relay relay = new Relay(later.port(Api.CONSUL))) {
             later.start(shop.serve(SECOND));
             assertThat(index(later)).isGreaterThan(lower);
-            try (Program program = start(client, relay.port())) {
+            try (ChildProcess program = start(client, relay.port())) {
                 Shop.assertSees(() -> hosts(client, program), "at the first bridge", SECOND);
 
                 relay.switchTo(shop.port(Api.CONSUL));
@@ -208,7 +221,7 @@ class ConsulClientsTest {
     @Test
     void prometheusReadsTheTargets() throws Exception {
         shop.start(shop.serve(FIRST));
-        try (Program program = prometheus(shop.configure(HTTP_SD, port))) {
+        try (ChildProcess program = prometheus(shop.configure(HTTP_SD, port))) {
             Shop.assertSees(this::targets, "at the start", FIRST);
 
             assertThat(program.output()).doesNotContain("level=error");
@@ -219,7 +232,7 @@ class ConsulClientsTest {
     @Test
     void prometheusFollowsChangesOfTheTargets() throws Exception {
         shop.start(shop.serve(FIRST));
-        try (Program program = prometheus(shop.configure(HTTP_SD, port))) {
+        try (ChildProcess program = prometheus(shop.configure(HTTP_SD, port))) {
             shop.assertFollowsChanges(this::targets);
 
             assertThat(program.output()).doesNotContain("level=error");

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.registries.readers;
 
+import static io.gossipdiscovery.network.Ports.freePort;
 import static io.gossipdiscovery.registries.readers.Shop.FIRST;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +9,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.config.Api;
+import io.gossipdiscovery.network.ChildProcess;
+import io.gossipdiscovery.registries.clients.Programs;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -85,7 +88,7 @@ class DnsClientsTest {
             """;
 
     private final Shop shop = new Shop();
-    private final int port = Program.freePort();
+    private final int port = freePort();
     @TempDir Path directory;
 
     enum Proxy {
@@ -100,11 +103,11 @@ class DnsClientsTest {
         shop.close();
     }
 
-    private Program start(Proxy proxy) throws Exception {
+    private ChildProcess start(Proxy proxy) throws Exception {
         return switch (proxy) {
-            case HAPROXY -> new Program(directory, "haproxy", "-db", "-f", write(HAPROXY));
+            case HAPROXY -> Programs.start(directory, "haproxy", "-db", "-f", write(HAPROXY));
             case HAPROXY_BY_UDP ->
-                    new Program(directory, "haproxy", "-db", "-f", write(HAPROXY_BY_UDP));
+                    Programs.start(directory, "haproxy", "-db", "-f", write(HAPROXY_BY_UDP));
             case NGINX_A -> nginx(NGINX_A, "1.22.0");
             case NGINX_SRV -> nginx(NGINX_SRV, "1.27.3");
         };
@@ -117,19 +120,19 @@ class DnsClientsTest {
     }
 
     /** Starts the oldest nginx on the PATH that has at least this version. */
-    private Program nginx(String configuration, String minimum) throws Exception {
+    private ChildProcess nginx(String configuration, String minimum) throws Exception {
         TreeMap<String, String> byVersion = new TreeMap<>();
         for (String folder : System.getenv("PATH").split(File.pathSeparator)) {
             Path nginx = Path.of(folder, "nginx").toAbsolutePath();
             if (Files.isExecutable(nginx)) {
                 String version =
-                        Program.run(directory, nginx.toString(), "-v")
+                        Programs.run(directory, nginx.toString(), "-v")
                                 .replaceAll("(?s).*nginx/([\\d.]+).*", "$1");
                 byVersion.put(version, nginx.toString());
             }
         }
         assumeTrue(byVersion.ceilingKey(minimum) != null, "needs the program nginx " + minimum);
-        return new Program(
+        return Programs.start(
                 directory,
                 byVersion.ceilingEntry(minimum).getValue(),
                 "-p",
@@ -151,7 +154,7 @@ class DnsClientsTest {
     @SuppressWarnings("try")
     void followsChanges(Proxy proxy) throws Exception {
         shop.start(shop.serve(FIRST));
-        try (Program program = start(proxy)) {
+        try (ChildProcess program = start(proxy)) {
             shop.assertFollowsChanges(() -> Shop.call(port, 30));
             shop.assertNothingRefused();
         }
@@ -168,7 +171,7 @@ class DnsClientsTest {
     @SuppressWarnings("try")
     void callsAllOf200Instances(Proxy proxy) throws Exception {
         Set<String> hosts = shop.registerMany();
-        try (Program program = start(proxy)) {
+        try (ChildProcess program = start(proxy)) {
             Set<String> called = new HashSet<>();
             await().atMost(Shop.LIMIT)
                     .ignoreExceptions()
@@ -189,7 +192,7 @@ class DnsClientsTest {
     @SuppressWarnings("try")
     void callsAnInstanceWithAHostNameUntilItIsGone(Proxy proxy) throws Exception {
         GossipDiscovery only = shop.start(shop.serve("localhost"));
-        try (Program program = start(proxy)) {
+        try (ChildProcess program = start(proxy)) {
             Shop.assertSees(() -> Shop.call(port, 3), "at the start", "localhost");
 
             only.leave(Shop.LIMIT).join();
@@ -203,7 +206,7 @@ class DnsClientsTest {
                 new ArrayList<>(
                         List.of("dig", "@127.0.0.1", "-p", "" + shop.port(Api.DNS), "+short"));
         command.addAll(List.of(query));
-        return Program.run(directory, command.toArray(String[]::new))
+        return Programs.run(directory, command.toArray(String[]::new))
                 .lines()
                 .filter(it -> !it.startsWith(";; Truncated"))
                 .toList();

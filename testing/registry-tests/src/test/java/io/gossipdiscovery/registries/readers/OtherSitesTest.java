@@ -1,5 +1,6 @@
 package io.gossipdiscovery.registries.readers;
 
+import static io.gossipdiscovery.network.Ports.freePort;
 import static io.gossipdiscovery.registries.readers.Shop.FIRST;
 import static io.gossipdiscovery.registries.readers.Shop.SECOND;
 
@@ -13,7 +14,8 @@ import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
-import io.gossipdiscovery.registries.clients.Child;
+import io.gossipdiscovery.network.ChildProcess;
+import io.gossipdiscovery.registries.clients.Programs;
 import io.gossipdiscovery.registries.clients.SpringLine;
 
 import org.junit.jupiter.api.AfterEach;
@@ -50,7 +52,7 @@ class OtherSitesTest {
             """;
 
     private final Shop shop = new Shop();
-    private final int port = Program.freePort();
+    private final int port = freePort();
     @TempDir Path directory;
 
     @BeforeEach
@@ -93,8 +95,8 @@ class OtherSitesTest {
 
     @Test
     void traefikFailsOverWithTheRuleOfTheLocalInstances() throws Exception {
-        try (Program traefik =
-                new Program(
+        try (ChildProcess traefik =
+                Programs.start(
                         directory, "traefik", "--configfile=" + write(ConsulClientsTest.TRAEFIK))) {
             assertFailsOverAndComesBack(() -> Shop.call(port, 10));
             assertThat(traefik.output()).doesNotContain("ERR");
@@ -113,8 +115,8 @@ class OtherSitesTest {
     @Test
     void prometheusWithItsDatacenterScrapesNoOtherSite() throws Exception {
         shop.start(shop.serve(FIRST));
-        try (Program prometheus =
-                new Program(
+        try (ChildProcess prometheus =
+                Programs.start(
                         directory,
                         "prometheus",
                         "--config.file=" + write(PROMETHEUS),
@@ -134,7 +136,7 @@ class OtherSitesTest {
     void springsClientsCallByNameAndFailover(String starter) throws Exception {
         try (Bridge eureka =
                         Bridge.start(shop.node, BridgeConfig.create().withPort(Api.EUREKA, "0"));
-                Child application =
+                ChildProcess application =
                         SpringLine.BOOT_4.start(
                                 starter,
                                 "cart",
@@ -167,7 +169,7 @@ class OtherSitesTest {
     }
 
     private List<String> dig(String name) throws Exception {
-        return Program.run(
+        return Programs.run(
                         directory,
                         "dig",
                         "@127.0.0.1",

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.registries.readers;
 
+import static io.gossipdiscovery.network.Ports.freePort;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,6 +10,8 @@ import com.google.gson.JsonParser;
 
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.network.ChildProcess;
+import io.gossipdiscovery.registries.clients.Programs;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,14 +33,14 @@ class SameAsConsulTest {
              "Meta": {"zone": "eu", "version": "2", "secure": "false"},
              "Check": {"TTL": "1h", "Status": "passing"}}""";
 
-    private static final int PORT = Program.freePort();
-    private static Program consul;
+    private static final int PORT = freePort();
+    private static ChildProcess consul;
     private static Shop shop;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         consul =
-                new Program(
+                Programs.start(
                         directory,
                         "consul",
                         "agent",
@@ -46,8 +50,8 @@ class SameAsConsulTest {
                         "-grpc-port=-1",
                         "-serf-wan-port=-1",
                         "-http-port=" + PORT,
-                        "-server-port=" + Program.freePort(),
-                        "-serf-lan-port=" + Program.freePort(),
+                        "-server-port=" + freePort(),
+                        "-serf-lan-port=" + freePort(),
                         "-hcl=disable_update_check=true");
         shop = new Shop();
         shop.start(

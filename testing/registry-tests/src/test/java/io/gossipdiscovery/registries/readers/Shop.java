@@ -1,5 +1,7 @@
 package io.gossipdiscovery.registries.readers;
 
+import static io.gossipdiscovery.network.Ports.freePort;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
@@ -59,7 +61,7 @@ final class Shop implements AutoCloseable {
     private final Map<String, HttpServer> servers = new HashMap<>();
 
     /** The port of all instances. */
-    final int port = Program.freePort();
+    final int port = freePort();
 
     Shop() {
         await().atMost(LIMIT).until(bridge::isReady);

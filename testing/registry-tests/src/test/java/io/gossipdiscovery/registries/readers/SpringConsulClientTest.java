@@ -1,5 +1,6 @@
 package io.gossipdiscovery.registries.readers;
 
+import static io.gossipdiscovery.network.Ports.freePort;
 import static io.gossipdiscovery.registries.readers.Shop.FIRST;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.registries.clients.Child;
+import io.gossipdiscovery.network.ChildProcess;
 import io.gossipdiscovery.registries.clients.SpringLine;
 
 import org.junit.jupiter.api.Tag;
@@ -24,7 +25,7 @@ class SpringConsulClientTest {
     /** Spring Cloud logs this warning with any registry. */
     private static final String UNRELATED = ".*LoadBalancerCaffeineWarnLogger.*";
 
-    private final int port = Program.freePort();
+    private final int port = freePort();
 
     private String get(String path) throws Exception {
         HttpResponse<String> answer = Shop.send(port, "GET", path, "");
@@ -36,7 +37,7 @@ class SpringConsulClientTest {
     @EnumSource
     void followsChangesWithoutAWarning(SpringLine line) throws Exception {
         try (Shop shop = new Shop();
-                Child application =
+                ChildProcess application =
                         line.start(
                                 SpringLine.CONSUL,
                                 "cart",
