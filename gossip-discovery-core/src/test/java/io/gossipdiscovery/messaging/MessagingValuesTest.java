@@ -31,7 +31,7 @@ class MessagingValuesTest {
         assertThatNullPointerException()
                 .isThrownBy(
                         () -> new QueryResponses(Collections.singletonMap(ONE, null), List.of()))
-                .withMessage("a payload in answers");
+                .withMessage("a payload in responses");
     }
 
     @Test

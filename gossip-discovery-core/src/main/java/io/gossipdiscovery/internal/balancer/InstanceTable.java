@@ -22,8 +22,8 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 
 /**
- * Keeps an {@link TrackedInstance} for each instance of a service, and groups the instances that
- * are not ejected into priority levels. Not thread-safe.
+ * Keeps a {@link TrackedInstance} for each instance of a service, and groups the instances that are
+ * not ejected into priority levels. Not thread-safe.
  */
 final class InstanceTable<T> {
     /** A failover has ended once no call has gone to a standby or another site for this long. */
@@ -42,11 +42,22 @@ final class InstanceTable<T> {
 
     private final Function<T, Target> targetOf;
     private final DoubleSupplier random;
+
+    /**
+     * One record for each address of a candidate, and for those that were called although they are
+     * unlisted. A record belongs to one process and one group: if either changes, it is replaced.
+     */
     private final Map<Target, TrackedInstance> records = new LinkedHashMap<>();
+
     private final Map<List<String>, SiblingBaseline> groups = new HashMap<>();
+
+    // Both have exactly the latest candidates. Candidates with the same address share a record.
     private final List<Member<T>> members = new ArrayList<>();
     private final Map<T, Member<T>> membersByInstance = new IdentityHashMap<>();
+
+    /** A cache, which must be cleared whenever the candidates or the ejections change. */
     private final Map<Offer, Offered<T>> offers = new EnumMap<>(Offer.class);
+
     private @Nullable Long standbyCallNanos;
 
     /** A cached offer. Its levels are reused if the routing rules leave the list unchanged. */

@@ -300,8 +300,7 @@ public final class Router {
      */
     public static Candidate<CatalogEntry> candidateOf(CatalogEntry entry, String site) {
         // The load balancer starts its statistics again when this value changes. An external
-        // instance
-        // can move to another node without a restart, so its version is used.
+        // instance can move to another node without a restart, so its version is used.
         Object process =
                 entry.external().<Object>map(CatalogEntry.External::version).orElse(entry.node());
         Candidate<CatalogEntry> candidate =
@@ -354,6 +353,18 @@ public final class Router {
             }
         }
         return selectionOf(selection.candidates(), called, here, elsewhere, balancer.failover());
+    }
+
+    /**
+     * Returns the state of an instance for one caller. What gossip knows about the node is more
+     * serious than an ejection, and only an instance that is up counts as an outlier.
+     */
+    public static InstanceState stateForCaller(
+            InstanceState state, boolean isEjected, boolean isOutlier) {
+        if (isEjected && !state.mayHaveStopped() && state != FLAPPING) {
+            return EJECTED;
+        }
+        return isOutlier && state == UP ? InstanceState.OUTLIER : state;
     }
 
     /** Creates a selection. The maps have the states of all instances, and lose the called ones. */

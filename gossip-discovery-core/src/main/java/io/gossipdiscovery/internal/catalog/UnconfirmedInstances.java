@@ -64,7 +64,10 @@ public final class UnconfirmedInstances {
     private final RegistrationIndex registrations;
     private final SiteLinks links;
 
-    // Each row is in all three indexes. Their lists are sorted by age, and none is empty.
+    // Invariants, which hold after each update:
+    // - Each row is in all three indexes, and size is the number of rows, at most MAX_ROWS.
+    // - The lists are sorted by age, and none is empty.
+    // - No live member has registered the instance of a row, so the catalog lists it only once.
     private final Map<String, List<Row>> byService = new TreeMap<>();
     private final Map<Target, List<Row>> byTarget = new HashMap<>();
     private final Map<Address, List<Row>> byMember = new HashMap<>();

@@ -39,8 +39,7 @@ class DeadInstancesTest {
         try (ServerSocket running = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
                 Socket closed = new Socket()) {
             // The port of a client is reserved and refuses connections. If the socket were only
-            // bound,
-            // macOS would let them time out.
+            // bound, macOS would let them time out.
             closed.bind(new InetSocketAddress("127.0.0.1", 0));
             closed.connect(running.getLocalSocketAddress());
             GossipDiscovery caller = start(List.of());

@@ -33,7 +33,20 @@ public final class Membership {
 
     private final SwimContext context;
     private final NodeConfig config;
+
+    /**
+     * The members, under three invariants:
+     *
+     * <ul>
+     *   <li>An address has at most one entry. Until that is forgotten, its generation, incarnation
+     *       and status, compared in this order, never decrease.
+     *   <li>No rumor changes this node's own entry directly. {@link #localMember} decides that.
+     *   <li>Each change goes through a method of the list, which keeps the view hash right and
+     *       records the change for the other parts of the protocol.
+     * </ul>
+     */
     private final MemberList members;
+
     private final LocalMember localMember;
     private final MetadataLimit metadataLimit;
     private final FlapDetector flapDetector;

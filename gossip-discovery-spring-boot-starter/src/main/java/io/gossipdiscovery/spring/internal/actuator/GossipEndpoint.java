@@ -100,7 +100,7 @@ public final class GossipEndpoint {
         return Optional.<Object>empty()
                 .or(() -> explainMember(running, name))
                 .or(() -> explainTerminated(running, name))
-                .or(() -> describer(running).service(name))
+                .or(() -> explainService(describer(running), name))
                 .orElse(null);
     }
 
@@ -138,7 +138,7 @@ public final class GossipEndpoint {
                 problems,
                 describer.members(),
                 services,
-                describer.absent(services),
+                new ServiceDescriber(describer, services).absent(),
                 describer.sites(),
                 EventDescriptor.listOf(running.diagnostics().history()),
                 running.diagnostics().counters(),
@@ -189,6 +189,11 @@ public final class GossipEndpoint {
                         it ->
                                 ExplanationDescriptor.of(
                                         it, running.diagnostics().explain(it.node().address())));
+    }
+
+    private static Optional<ServiceDescriptor> explainService(
+            ClusterDescriber cluster, String name) {
+        return new ServiceDescriber(cluster, cluster.services()).service(name);
     }
 
     private ClusterDescriber describer(RunningNode running) {

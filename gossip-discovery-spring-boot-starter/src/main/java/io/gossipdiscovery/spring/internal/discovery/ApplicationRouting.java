@@ -63,14 +63,14 @@ public final class ApplicationRouting {
                                         new Fallback(
                                                 it,
                                                 client.filter(),
-                                                () -> lastEnded(node, service)))
+                                                () -> lastTerminated(node, service)))
                         .orElse(null);
         ServiceBalancer balancer = new ServiceBalancer(service, router, settings, fallback);
         balancers.put(service, balancer);
         return balancer;
     }
 
-    private static Optional<Instance> lastEnded(NodeLifecycle node, String service) {
+    private static Optional<Instance> lastTerminated(NodeLifecycle node, String service) {
         return node.runningNode().stream()
                 .flatMap(it -> it.diagnostics().terminatedInstances().stream())
                 .map(TerminatedInstance::instance)

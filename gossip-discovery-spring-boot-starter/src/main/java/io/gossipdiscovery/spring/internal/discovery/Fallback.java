@@ -25,7 +25,7 @@ final class Fallback {
     final ServiceInstance instance;
 
     private final Predicate<Instance> filter;
-    private final Supplier<Optional<Instance>> lastEnded;
+    private final Supplier<Optional<Instance>> lastTerminated;
 
     /** The local instances in the catalog, including the unconfirmed ones. */
     private List<Instance> listed = List.of();
@@ -39,12 +39,16 @@ final class Fallback {
     /**
      * Creates the fallback of one service.
      *
-     * @param lastEnded returns the service's instance that stopped last, if the node remembers one
+     * @param lastTerminated returns the service's instance that stopped last, if the node remembers
+     *     one
      */
-    Fallback(Instance address, Predicate<Instance> filter, Supplier<Optional<Instance>> lastEnded) {
+    Fallback(
+            Instance address,
+            Predicate<Instance> filter,
+            Supplier<Optional<Instance>> lastTerminated) {
         this.instance = new GossipServiceInstance(address);
         this.filter = filter;
-        this.lastEnded = lastEnded;
+        this.lastTerminated = lastTerminated;
     }
 
     /** Takes the instances from the catalog. Other sites count only while no local one is known. */
@@ -55,7 +59,7 @@ final class Fallback {
         } else {
             // An instance may have come and gone since the last call.
             lastKnown =
-                    lastEnded
+                    lastTerminated
                             .get()
                             .map(List::of)
                             .orElse(lastKnown.isEmpty() ? instancesOf(remote) : lastKnown);

@@ -42,24 +42,23 @@ public final class ServiceBalancer {
     private final @Nullable Fallback fallback;
     private volatile boolean usesFallback;
 
-    /**
-     * The object from which the load balancer's instances were last built: a {@link Selection}, an
-     * {@link OtherList} or a merged list. Rebuilding is skipped while this input stays the same.
-     */
-    private volatile @Nullable Object source;
+    /** Where the candidates came from. They are not rebuilt while this stays equal. */
+    private volatile Source source = new Merged(List.of());
 
     private @Nullable String zone;
     private List<Candidate<ServiceInstance>> candidates = List.of();
 
-    /** False while the candidates come from another registry or from fixed addresses. */
-    private boolean mayFallBack;
+    private sealed interface Source {}
 
-    /**
-     * The instances that another discovery client has returned for the service. The {@code
-     * selection} comes from the gossip catalog, and supplies the instances in other sites to which
-     * calls can fail over.
-     */
-    private record OtherList(List<ServiceInstance> instances, Selection selection) {}
+    /** The catalog of this node. */
+    private record Gossip(Selection selection) implements Source {}
+
+    /** Another discovery client. The selection supplies the other sites for a failover. */
+    private record OtherClient(List<ServiceInstance> instances, Selection selection)
+            implements Source {}
+
+    /** Gossip and another registry together, during a migration. */
+    private record Merged(List<Candidate<ServiceInstance>> candidates) implements Source {}
 
     /**
      * Creates the load balancing state for a service, initially without instances.
@@ -106,7 +105,7 @@ public final class ServiceBalancer {
     /** Makes the load balancer prefer the instances of a zone. */
     public synchronized void preferZone(@Nullable String zone) {
         this.zone = zone;
-        update(candidates, mayFallBack);
+        update(candidates, source);
     }
 
     /**
@@ -115,12 +114,12 @@ public final class ServiceBalancer {
      */
     public boolean useGossip(Catalog catalog) {
         Selection selection = router.select(catalog, service);
-        if (source != selection) {
+        Gossip latest = new Gossip(selection);
+        if (!latest.equals(source)) {
             synchronized (this) {
-                if (source != selection) {
+                if (!latest.equals(source)) {
                     showToFallback(catalog);
-                    update(candidatesOf(selection), true);
-                    source = selection;
+                    update(candidatesOf(selection), latest);
                 }
             }
         }
@@ -132,7 +131,7 @@ public final class ServiceBalancer {
      * addresses from the properties. Failover to other sites still applies.
      */
     public synchronized void useOther(List<ServiceInstance> listed, Catalog catalog) {
-        OtherList latest = new OtherList(listed, router.select(catalog, service));
+        OtherClient latest = new OtherClient(listed, router.select(catalog, service));
         if (latest.equals(source)) {
             return;
         }
@@ -149,8 +148,7 @@ public final class ServiceBalancer {
                     .forEach(all::add);
         }
         showToFallback(catalog);
-        update(all, listed.isEmpty());
-        source = new OtherList(List.copyOf(listed), latest.selection);
+        update(all, new OtherClient(List.copyOf(listed), latest.selection));
     }
 
     private static boolean isListedImport(ServiceInstance instance, List<ServiceInstance> listed) {
@@ -161,9 +159,9 @@ public final class ServiceBalancer {
      * Updates the {@link Balancer} with the merged instances of both registries during a migration.
      */
     public synchronized void useMerged(List<Candidate<ServiceInstance>> merged) {
-        if (!merged.equals(source)) {
-            update(merged, false);
-            source = merged;
+        Merged latest = new Merged(merged);
+        if (!latest.equals(source)) {
+            update(merged, latest);
         }
     }
 
@@ -177,27 +175,35 @@ public final class ServiceBalancer {
         }
     }
 
-    private void update(List<Candidate<ServiceInstance>> latest, boolean mayFallBack) {
-        this.candidates = latest;
-        this.mayFallBack = mayFallBack;
+    private void update(List<Candidate<ServiceInstance>> latest, Source from) {
         List<Candidate<ServiceInstance>> all = new ArrayList<>();
         latest.stream()
                 .filter(it -> it.instance().getPort() != 0)
                 .forEach(it -> all.add(withMetadata(it)));
-        long now = System.nanoTime();
-        if (fallback != null && mayFallBack) {
-            Optional<String> restriction = fallback.restriction();
-            if (restriction.isEmpty()) {
-                updateWith(fallback, all, now);
-                return;
-            } else if (all.isEmpty()) {
-                log.warn(
-                        "Calls to {} do not use the fallback, because the instance {}",
-                        service,
-                        restriction.get());
-            }
+        if (fallback != null && mayFallBack(from) && isUnrestricted(fallback, all.isEmpty())) {
+            updateWith(fallback, all, System.nanoTime());
+        } else {
+            balancer.update(all, System.nanoTime());
         }
-        balancer.update(all, now);
+        candidates = latest;
+        source = from; // last, because other threads skip the lock once they see it
+    }
+
+    /** The fallback does not stand in for another registry or for fixed addresses. */
+    private static boolean mayFallBack(Source source) {
+        return source instanceof Gossip
+                || source instanceof OtherClient other && other.instances.isEmpty();
+    }
+
+    private boolean isUnrestricted(Fallback fallback, boolean isNeeded) {
+        Optional<String> restriction = fallback.restriction();
+        if (restriction.isPresent() && isNeeded) {
+            log.warn(
+                    "Calls to {} do not use the fallback, because the instance {}",
+                    service,
+                    restriction.get());
+        }
+        return restriction.isEmpty();
     }
 
     private void updateWith(Fallback fallback, List<Candidate<ServiceInstance>> all, long now) {
@@ -218,7 +224,7 @@ public final class ServiceBalancer {
                 && fallback.connects != connects
                 && target.equals(targetOf(fallback.instance))) {
             fallback.connects = connects;
-            update(candidates, mayFallBack);
+            update(candidates, source);
         }
     }
 
@@ -258,7 +264,7 @@ public final class ServiceBalancer {
      */
     public Selection select(Catalog catalog, long nowNanos) {
         Selection selection = router.select(catalog, service);
-        if (!(source instanceof Selection)) {
+        if (!(source instanceof Gossip)) {
             return selection; // The load balancer's instances did not come from this selection.
         }
         useGossip(catalog);
@@ -270,7 +276,7 @@ public final class ServiceBalancer {
      * the local instances come from another registry.
      */
     public Optional<Failover> failover(Catalog catalog, long nowNanos) {
-        if (source instanceof Selection) {
+        if (source instanceof Gossip) {
             useGossip(catalog);
         }
         return balancer.snapshot(nowNanos).failover();

@@ -4,7 +4,7 @@ import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Offer;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
-import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup.Query;
+import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup.Scope;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -55,7 +55,11 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
      * The input for one load balancing decision: the request, the instances already tried, and
      * whether the call must stay in this site.
      */
-    private record Question(Request<?> request, List<Target> tried, boolean staysInSite) {}
+    private record Attempt(Request<?> request, List<Target> tried, boolean staysInSite) {
+        Scope scope(Offer offer) {
+            return new Scope(offer, staysInSite);
+        }
+    }
 
     GossipLoadBalancer(
             ServiceInstanceListSupplier supplier,
@@ -91,10 +95,10 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     @SuppressWarnings("rawtypes")
     public Flux<List<ServiceInstance>> get(Request request) {
         Target resent = ConnectRetry.failedTarget();
-        return Mono.deferContextual(context -> choose(question(request, resent, context))).flux();
+        return Mono.deferContextual(context -> choose(attempt(request, resent, context))).flux();
     }
 
-    private Question question(Request<?> request, @Nullable Target resent, ContextView context) {
+    private Attempt attempt(Request<?> request, @Nullable Target resent, ContextView context) {
         List<Target> tried = new ArrayList<>(GatewayAttempts.tried(request));
         if (resent != null) {
             tried.add(resent);
@@ -103,25 +107,25 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
                 && retry.getPreviousServiceInstance() != null) {
             tried.add(ServiceBalancer.targetOf(retry.getPreviousServiceInstance()));
         }
-        WebClientAttempt attempt = context.getOrDefault(WebClientAttempt.class, null);
-        if (attempt != null) {
-            attempt.chooses(request, reporter);
-            tried.addAll(attempt.tried());
+        WebClientAttempt webClient = context.getOrDefault(WebClientAttempt.class, null);
+        if (webClient != null) {
+            webClient.chooses(request, reporter);
+            tried.addAll(webClient.tried());
         }
         boolean staysInSite =
                 lookup.hasOtherSites()
                         && (FailoverHeader.isOn(request, service.service())
                                 || FailoverHeader.hasArrived(service.service(), context));
-        return new Question(request, tried, staysInSite);
+        return new Attempt(request, tried, staysInSite);
     }
 
-    private Mono<List<ServiceInstance>> choose(Question question) {
+    private Mono<List<ServiceInstance>> choose(Attempt attempt) {
         Mono<Void> update = updateWithoutRules;
         Mono<Optional<ServiceInstance>> picked =
                 update == null
-                        ? applyRules(question, Offer.PREFERRED)
-                                .flatMap(left -> pickOrWiden(question, left))
-                        : update.then(Mono.fromSupplier(() -> pickOfAll(question)));
+                        ? applyRules(attempt, Offer.PREFERRED)
+                                .flatMap(left -> pickOrWiden(attempt, left))
+                        : update.then(Mono.fromSupplier(() -> pickOfAll(attempt)));
         return picked.map(
                 instance -> {
                     reporter.follow();
@@ -129,12 +133,12 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
                 });
     }
 
-    private Optional<ServiceInstance> pickOfAll(Question question) {
-        return pick(question, lookup.offer(Offer.ALL, question.staysInSite));
+    private Optional<ServiceInstance> pickOfAll(Attempt attempt) {
+        return pick(attempt, lookup.offer(attempt.scope(Offer.ALL)));
     }
 
-    private Optional<ServiceInstance> pick(Question question, List<ServiceInstance> left) {
-        return service.balancer().pick(left, question.tried, System.nanoTime());
+    private Optional<ServiceInstance> pick(Attempt attempt, List<ServiceInstance> left) {
+        return service.balancer().pick(left, attempt.tried, System.nanoTime());
     }
 
     /**
@@ -143,19 +147,19 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
      * pass at all, it gets every instance.
      */
     private Mono<Optional<ServiceInstance>> pickOrWiden(
-            Question question, List<ServiceInstance> preferred) {
-        var picked = service.balancer().pickIfHealthy(preferred, question.tried, System.nanoTime());
+            Attempt attempt, List<ServiceInstance> preferred) {
+        var picked = service.balancer().pickIfHealthy(preferred, attempt.tried, System.nanoTime());
         if (picked.isPresent()) {
             return Mono.just(picked);
         }
-        return ifWider(question, Offer.CONNECTABLE, Offer.PREFERRED)
+        return ifWider(attempt, Offer.CONNECTABLE, Offer.PREFERRED)
                 .filter(left -> !left.isEmpty())
                 .switchIfEmpty(
                         preferred.isEmpty()
-                                ? ifWider(question, Offer.ALL, Offer.CONNECTABLE)
+                                ? ifWider(attempt, Offer.ALL, Offer.CONNECTABLE)
                                 : Mono.empty())
                 .defaultIfEmpty(preferred)
-                .map(left -> pick(question, left));
+                .map(left -> pick(attempt, left));
     }
 
     /**
@@ -166,25 +170,22 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
      * @param offer selects the instances for this run
      * @param previous selected the instances for the previous run
      */
-    private Mono<List<ServiceInstance>> ifWider(Question question, Offer offer, Offer previous) {
-        return lookup.offer(offer, question.staysInSite).size()
-                        > lookup.offer(previous, question.staysInSite).size()
-                ? applyRules(question, offer)
+    private Mono<List<ServiceInstance>> ifWider(Attempt attempt, Offer offer, Offer previous) {
+        return lookup.offer(attempt.scope(offer)).size()
+                        > lookup.offer(attempt.scope(previous)).size()
+                ? applyRules(attempt, offer)
                 : Mono.empty();
     }
 
-    private Mono<List<ServiceInstance>> applyRules(Question question, Offer offer) {
-        Query query = new Query(offer, question.staysInSite);
-        return lookup.ask(() -> rules.get(question.request), query)
+    private Mono<List<ServiceInstance>> applyRules(Attempt attempt, Offer offer) {
+        return lookup.run(() -> rules.get(attempt.request), attempt.scope(offer))
                 .doOnNext(
-                        left -> {
+                        result -> {
                             if (rules.getClass()
                                     == DiscoveryClientServiceInstanceListSupplier.class) {
-                                updateWithoutRules = query.quickUpdate;
+                                updateWithoutRules = result.directUpdate();
                             }
                         })
-                // If the call must stay in this site, filter out remote instances from the result
-                // too. A supplier may return a list that it has cached from another call.
-                .map(left -> InstanceLookup.allowed(left, question.staysInSite));
+                .map(InstanceLookup.Result::instances);
     }
 }

@@ -1,9 +1,7 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.internal.balancer.Offer;
-import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
-import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -13,69 +11,67 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
-import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
-import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
-import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
-import org.springframework.cloud.client.discovery.simple.reactive.SimpleReactiveDiscoveryClient;
 
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Wraps the discovery clients that Spring Cloud LoadBalancer uses for one service. Each lookup
- * updates the {@link ServiceBalancer} with the current instances. An {@link Offer} determines
- * whether the lookup returns only the highest-priority instances or lower priorities as well.
- * Thread-safe.
+ * Connects the {@link ServiceBalancer} of one service to both ends of the application's chain of
+ * {@code ServiceInstanceListSupplier}s. Thread-safe.
+ *
+ * <p>{@link GossipLoadBalancer} starts a {@linkplain #run run} of the chain. At its other end, the
+ * chain asks a {@link BalancerDiscoveryClient} or a {@link BalancerReactiveDiscoveryClient}, which
+ * updates the balancer and returns the instances of one {@link Offer}.
+ *
+ * <p>One run with all instances would not do, because a supplier may narrow the list to a single
+ * instance, as sticky sessions do, and would then keep an ejected one. The first run therefore gets
+ * only the preferred instances. The chain runs again, with more, only if it has left no healthy
+ * one.
+ *
+ * <p>Neither the suppliers nor {@link DiscoveryClient} can pass on an argument, so the client finds
+ * its run in a thread-local. If a supplier has changed the thread, the client serves the widest
+ * offer that any current run asks for.
  */
 public final class InstanceLookup {
-    private final GossipNode node;
+
+    final GossipNode node;
+    final ServiceBalancer service;
     private final GossipDiscoveryClient gossip;
-    private final ServiceBalancer service;
     private final @Nullable RegistryMerger merger;
     private final Duration cacheTime;
 
-    /**
-     * The parameters of the instance lookup that this thread is running. They need a thread-local,
-     * because Spring's suppliers and the discovery client API cannot pass them along.
-     */
-    private final ThreadLocal<Query> current = new ThreadLocal<>();
+    private final ThreadLocal<Run> current = new ThreadLocal<>();
+
+    /** The current runs that ask for more than the preferred instances. */
+    private final Set<Run> widerRuns = ConcurrentHashMap.newKeySet();
+
+    /** Which instances the chain gets. */
+    record Scope(Offer offer, boolean staysInSite) {}
 
     /**
-     * The running lookups that also ask for lower priorities. This set is used if a {@code
-     * ServiceInstanceListSupplier} switches threads, so that the thread-local {@link #current} is
-     * not available. The supplier then gets enough instances to satisfy any of these lookups.
+     * The outcome of a run.
+     *
+     * @param directUpdate updates the balancer as the run did, but without the chain. Null unless
+     *     the chain has asked a client whose only sources are gossip and fixed addresses
      */
-    private final Set<Query> widerQueries = ConcurrentHashMap.newKeySet();
+    record Result(List<ServiceInstance> instances, @Nullable Mono<Void> directUpdate) {}
 
-    /**
-     * The parameters of one instance lookup. They say whether to return lower priorities as well as
-     * the preferred ones, and whether to exclude instances in other sites.
-     */
-    static final class Query {
-        final Offer offer;
-        final boolean staysInSite;
+    private static final class Run {
+        final Scope scope;
+        volatile @Nullable Mono<Void> directUpdate;
 
-        /**
-         * A shortcut with which the load balancer can refresh the service's instances without going
-         * through Spring's instance list supplier. The discovery client wrapper stores it here
-         * while it handles this query. Null if instances may come from a source other than gossip
-         * or static configuration.
-         */
-        volatile @Nullable Mono<Void> quickUpdate;
-
-        Query(Offer offer, boolean staysInSite) {
-            this.offer = offer;
-            this.staysInSite = staysInSite;
+        Run(Scope scope) {
+            this.scope = scope;
         }
     }
 
@@ -99,30 +95,43 @@ public final class InstanceLookup {
         this.cacheTime = cacheTime;
     }
 
-    /**
-     * Subscribes to an instance supplier, and returns the first list that it emits.
-     *
-     * <p>The query tells the supplier's discovery client which instances to return, for example
-     * only the preferred ones. It is passed in a thread-local. If the supplier switches threads,
-     * the client cannot tell which query it is serving, so it uses the broadest of the queries in
-     * progress.
-     */
-    Mono<List<ServiceInstance>> ask(Supplier<Flux<List<ServiceInstance>>> supplier, Query query) {
+    /** Returns the client that the chain asks in place of the application's. */
+    public DiscoveryClient wrap(DiscoveryClient client) {
+        return new BalancerDiscoveryClient(
+                client,
+                this,
+                Optional.ofNullable(merger)
+                        .flatMap(it -> it.source(client, service.service(), cacheTime)));
+    }
+
+    /** Returns the client that the chain asks in place of the application's. */
+    public ReactiveDiscoveryClient wrap(ReactiveDiscoveryClient client) {
+        return new BalancerReactiveDiscoveryClient(
+                client,
+                this,
+                Optional.ofNullable(merger)
+                        .flatMap(it -> it.reactiveSource(client, service.service(), cacheTime)));
+    }
+
+    /** Subscribes to the chain, and returns the first list that it emits. */
+    Mono<Result> run(Supplier<Flux<List<ServiceInstance>>> chain, Scope scope) {
         return new Mono<>() {
             @Override
-            public void subscribe(CoreSubscriber<? super List<ServiceInstance>> subscriber) {
-                current.set(query);
-                if (query.offer != Offer.PREFERRED) {
-                    widerQueries.add(query);
+            public void subscribe(CoreSubscriber<? super Result> subscriber) {
+                Run run = new Run(scope);
+                current.set(run);
+                if (scope.offer != Offer.PREFERRED) {
+                    widerRuns.add(run);
                 }
                 try {
-                    Flux.defer(supplier)
+                    Flux.defer(chain)
                             .next()
-                            // Remove the query from the thread-local before emitting the result.
-                            // The subscriber may make its HTTP call on this thread, and any
-                            // instance lookup during that call would otherwise reuse the query.
-                            .doOnEach(any -> close(query))
-                            .doOnCancel(() -> widerQueries.remove(query))
+                            // The subscriber may make its call on this thread, and a lookup during
+                            // that call must not find this run.
+                            .doOnEach(any -> end(run))
+                            .doOnCancel(() -> widerRuns.remove(run))
+                            // A supplier may return a list that it has cached for another call.
+                            .map(it -> new Result(allowed(it, scope), run.directUpdate))
                             .subscribe(subscriber);
                 } finally {
                     current.remove();
@@ -131,18 +140,36 @@ public final class InstanceLookup {
         };
     }
 
-    private void close(Query query) {
+    private void end(Run run) {
         current.remove();
-        widerQueries.remove(query);
+        widerRuns.remove(run);
     }
 
-    private Offer offerFor(@Nullable Query query) {
-        return query != null
-                ? query.offer
-                : widerQueries.stream()
-                        .map(it -> it.offer)
+    /**
+     * Tells the run on this thread how to update the balancer directly, and returns its scope.
+     * Returns empty if this thread has no run.
+     */
+    Optional<Scope> joinRun(@Nullable Mono<Void> directUpdate) {
+        Run run = current.get();
+        if (run == null) {
+            return Optional.empty();
+        }
+        run.directUpdate = directUpdate;
+        return Optional.of(run.scope);
+    }
+
+    /**
+     * Returns the scope for a thread that has no run.
+     *
+     * @param hasFailedOver tells whether the incoming request has come from another site
+     */
+    Scope widestScope(BooleanSupplier hasFailedOver) {
+        Offer offer =
+                widerRuns.stream()
+                        .map(it -> it.scope.offer)
                         .max(Comparator.naturalOrder())
                         .orElse(Offer.PREFERRED);
+        return new Scope(offer, hasOtherSites() && hasFailedOver.getAsBoolean());
     }
 
     /** Returns whether calls to this service can go to another site at all. */
@@ -150,17 +177,18 @@ public final class InstanceLookup {
         return !node.catalog().remote(service.service()).isEmpty();
     }
 
-    List<ServiceInstance> offer(Offer offer, boolean staysInSite) {
-        return allowed(service.balancer().offer(offer, System.nanoTime()), staysInSite);
+    List<ServiceInstance> offer(Scope scope) {
+        return allowed(service.balancer().offer(scope.offer, System.nanoTime()), scope);
     }
 
-    static List<ServiceInstance> allowed(List<ServiceInstance> all, boolean staysInSite) {
-        return staysInSite
+    private static List<ServiceInstance> allowed(List<ServiceInstance> all, Scope scope) {
+        return scope.staysInSite
                 ? all.stream().filter(it -> !ServiceInstances.isRemote(it)).toList()
                 : all;
     }
 
-    private void use(List<ServiceInstance> found) {
+    /** Updates the balancer with the instances that the application's client has found. */
+    void use(List<ServiceInstance> found) {
         // The instances came from gossip if the gossip client returns the same list. Do not ask
         // that client while the node is still joining, because the call would block. Instances
         // found at that stage came from another discovery client anyway.
@@ -173,146 +201,10 @@ public final class InstanceLookup {
     }
 
     /**
-     * Wraps the application's discovery client, so that a lookup of this service returns the
-     * instances that the load balancer should choose from. For example, it normally omits instances
-     * to which this application cannot connect. Lookups of other services are passed through.
-     */
-    public DiscoveryClient wrap(DiscoveryClient client) {
-        String name = service.service();
-        Optional<Supplier<List<Candidate<ServiceInstance>>>> merged =
-                merger == null ? Optional.empty() : merger.source(client, name, cacheTime);
-        Runnable update =
-                merged.isPresent()
-                        ? () -> service.useMerged(merged.get().get())
-                        : () -> use(client.getInstances(name));
-        boolean isQuick =
-                client.getClass() == CompositeDiscoveryClient.class
-                        && hasOnly(
-                                ((CompositeDiscoveryClient) client).getDiscoveryClients(),
-                                GossipDiscoveryClient.class,
-                                SimpleDiscoveryClient.class);
-        return new DiscoveryClient() {
-            @Override
-            public List<ServiceInstance> getInstances(String asked) {
-                if (!asked.equals(name)) {
-                    return client.getInstances(asked);
-                }
-                Query query = current.get();
-                update.run();
-                if (query != null) {
-                    query.quickUpdate = isQuick ? Mono.fromRunnable(update) : null;
-                }
-                boolean staysInSite =
-                        query == null
-                                ? hasOtherSites() && FailoverHeader.hasArrived(name)
-                                : query.staysInSite;
-                // Return a mutable copy, because a supplier may change the list, as it can with
-                // other registries.
-                return new ArrayList<>(offer(offerFor(query), staysInSite));
-            }
-
-            @Override
-            public List<String> getServices() {
-                return client.getServices();
-            }
-
-            @Override
-            public String description() {
-                return client.description();
-            }
-        };
-    }
-
-    /** Does the same as {@link #wrap(DiscoveryClient)} for a reactive client. */
-    public ReactiveDiscoveryClient wrap(ReactiveDiscoveryClient client) {
-        String name = service.service();
-        Optional<Mono<List<Candidate<ServiceInstance>>>> merged =
-                merger == null ? Optional.empty() : merger.reactiveSource(client, name, cacheTime);
-        Mono<Void> update =
-                merged.isPresent()
-                        ? merged.get().doOnNext(service::useMerged).then()
-                        : Mono.defer(() -> client.getInstances(name).collectList())
-                                .doOnNext(this::use)
-                                .then();
-        Mono<Void> quickUpdate = quickUpdate(client, update);
-        return new ReactiveDiscoveryClient() {
-            @Override
-            public Flux<ServiceInstance> getInstances(String asked) {
-                if (!asked.equals(name)) {
-                    return client.getInstances(asked);
-                }
-                Query query = current.get();
-                if (query != null) {
-                    query.quickUpdate = quickUpdate;
-                }
-                return Flux.deferContextual(
-                        context -> {
-                            Offer offer = offerFor(query);
-                            boolean staysInSite =
-                                    query == null
-                                            ? hasOtherSites()
-                                                    && FailoverHeader.hasArrived(name, context)
-                                            : query.staysInSite;
-                            return (quickUpdate == null ? update : quickUpdate)
-                                    .thenMany(
-                                            Flux.defer(
-                                                    () ->
-                                                            Flux.fromIterable(
-                                                                    offer(offer, staysInSite))));
-                        });
-            }
-
-            @Override
-            public Flux<String> getServices() {
-                return client.getServices();
-            }
-
-            @Override
-            public String description() {
-                return client.description();
-            }
-        };
-    }
-
-    /**
-     * Returns a {@code Mono} that refreshes the service's instances directly from the catalog, and
-     * falls back to {@code update} if it cannot. This bypasses the reactive client, which is slow
-     * for large services because it emits instances one by one. Returns null if the client may have
-     * sources other than gossip and static configuration.
-     */
-    private @Nullable Mono<Void> quickUpdate(ReactiveDiscoveryClient client, Mono<Void> update) {
-        if (client.getClass() != ReactiveCompositeDiscoveryClient.class) {
-            return null;
-        }
-        List<ReactiveDiscoveryClient> members =
-                ((ReactiveCompositeDiscoveryClient) client).getDiscoveryClients();
-        if (!hasOnly(
-                members,
-                GossipReactiveDiscoveryClient.class,
-                SimpleReactiveDiscoveryClient.class)) {
-            return null;
-        }
-        return Flux.fromStream(
-                        () ->
-                                members.stream()
-                                        .filter(SimpleReactiveDiscoveryClient.class::isInstance))
-                .concatMap(fixed -> fixed.getInstances(service.service()))
-                .hasElements()
-                .flatMap(
-                        hasFixed ->
-                                !hasFixed
-                                                && node.isCatalogReady(service.service())
-                                                && service.useGossip(
-                                                        node.awaitCatalog(service.service()))
-                                        ? Mono.empty()
-                                        : update);
-    }
-
-    /**
      * Returns whether a composite client contains only the gossip client and the one for fixed
      * addresses. Exact classes are compared, because a subclass or a proxy may behave differently.
      */
-    private static boolean hasOnly(List<?> members, Class<?> gossip, Class<?> fixed) {
+    static boolean hasOnly(List<?> members, Class<?> gossip, Class<?> fixed) {
         return members.stream().anyMatch(it -> it.getClass() == gossip)
                 && members.stream()
                         .allMatch(it -> it.getClass() == gossip || it.getClass() == fixed);

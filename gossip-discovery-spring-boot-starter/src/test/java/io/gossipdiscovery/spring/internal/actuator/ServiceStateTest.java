@@ -21,7 +21,7 @@ class ServiceStateTest {
     }
 
     private static String state(InstanceDescriptor... instances) {
-        return ClusterDescriber.state(List.of(instances), null, null).name();
+        return ServiceDescriber.state(List.of(instances), null, null).name();
     }
 
     private static InstanceDescriptor called(InstanceState state) {

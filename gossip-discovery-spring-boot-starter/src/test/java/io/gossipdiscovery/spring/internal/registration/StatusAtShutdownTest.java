@@ -21,8 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -45,6 +47,23 @@ class StatusAtShutdownTest {
     void anInstanceThatIsUpStaysCallableAsALastResort() {
         assertThat(statusesAtShutdownFrom(InstanceStatus.UP))
                 .containsExactly(InstanceStatus.DRAINING);
+    }
+
+    @Test
+    void aListenerThatDelaysTheShutdownFindsTheRegistrationStopped() {
+        GossipAutoServiceRegistration registration =
+                stock.getBean(GossipAutoServiceRegistration.class);
+        List<Boolean> isRunning = new ArrayList<>();
+        stock.addApplicationListener(
+                event -> {
+                    if (event instanceof ContextClosedEvent) {
+                        isRunning.add(registration.isRunning());
+                    }
+                });
+
+        stock.close();
+
+        assertThat(isRunning).containsExactly(false);
     }
 
     @Test

@@ -287,7 +287,7 @@ class RegistryTest {
         Side b = second();
         b.registry.cancel(KEY);
         assertThat(b.registry.find(KEY)).isNull();
-        await().until(a::external, List::isEmpty);
+        await().until(a::registeredIds, List::isEmpty);
         assertThat(a.registry.renew(KEY, 100, "")).isNull();
     }
 
@@ -321,12 +321,12 @@ class RegistryTest {
         Side b = second();
         EurekaRegistration out = ONE.withStatus(OUT_OF_SERVICE, OUT_OF_SERVICE);
         b.registry.change(out);
-        await().until(a::external, List::isEmpty);
+        await().until(a::registeredIds, List::isEmpty);
         a.registry.renew(KEY, 100, "");
         assertThat(a.registry.find(KEY)).isEqualTo(out);
         a.registry.register(ONE.withStatus(DOWN, UNKNOWN), "");
         assertThat(a.registry.find(KEY)).isEqualTo(ONE.withStatus(DOWN, OUT_OF_SERVICE));
-        await().until(b::external, List::isEmpty);
+        await().until(b::registeredIds, List::isEmpty);
         b.registry.register(ONE, "");
         assertThat(b.registry.find(KEY)).isEqualTo(out);
     }
@@ -342,7 +342,7 @@ class RegistryTest {
                         ONE.pack(),
                         ExternalState.ELSEWHERE); // the stale side has the higher version
         b.awaitListed(ONE);
-        await().until(b::external, List::isEmpty);
+        await().until(b::registeredIds, List::isEmpty);
         b.registry.catalogChanged();
         a.awaitListed(latest);
         b.awaitListed(latest);

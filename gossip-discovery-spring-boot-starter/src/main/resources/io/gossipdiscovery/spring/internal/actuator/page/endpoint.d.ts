@@ -157,11 +157,6 @@ export type HistoryEntryKind =
     | 'RECONNECTED'
     | 'PAUSED';
 
-export interface RegistrarDescriptor {
-    name: string;
-    gone: boolean;
-}
-
 export interface ImportDescriptor {
     name: string;
     failover: boolean;
@@ -273,6 +268,11 @@ export type ProblemKind =
     | 'BRIDGE_SELF_PRESERVATION'
     | 'BRIDGE_FULL'
     | 'BRIDGE_OPEN';
+
+export interface RegistrarDescriptor {
+    name: string;
+    gone: boolean;
+}
 
 export interface RejectedSender {
     from: string;

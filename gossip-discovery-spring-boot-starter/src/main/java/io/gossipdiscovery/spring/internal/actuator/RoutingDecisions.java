@@ -1,0 +1,169 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.catalog.Selection;
+import io.gossipdiscovery.internal.balancer.CallStatistics;
+import io.gossipdiscovery.internal.balancer.CallStatistics.Outlier;
+import io.gossipdiscovery.internal.balancer.Ejection;
+import io.gossipdiscovery.internal.balancer.Snapshot;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
+import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Found;
+import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Tries;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** What the router and the load balancers of this application have decided at one moment. */
+final class RoutingDecisions {
+
+    final Catalog catalog;
+    final Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
+    private final long nowNanos = System.nanoTime();
+    private final ApplicationRouting routing;
+    private final Router withoutFailover;
+    private final Map<String, Tries> tries = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, Selection> selections = new HashMap<>();
+    private final Map<Key, Decision> decisions = new LinkedHashMap<>();
+
+    private record Key(NodeId node, Instance.Key instance) {}
+
+    /**
+     * The decision about one instance.
+     *
+     * @param reason why the instance gets no calls, or null if it does get calls
+     * @param statistics null if there were no calls. They are kept for each address, so only the
+     *     first entry with an address has them
+     */
+    record Decision(
+            CatalogEntry entry,
+            @Nullable InstanceState reason,
+            @Nullable Ejection ejection,
+            @Nullable CallStatistics statistics) {
+
+        InstanceState state() {
+            return Router.stateForCaller(entry.state(), ejection != null, outlier().isPresent());
+        }
+
+        /** Returns since when the load balancer has avoided the instance, if that is its state. */
+        Optional<Long> sinceNanos() {
+            return switch (state()) {
+                case EJECTED -> Optional.ofNullable(ejection).map(Ejection::sinceNanos);
+                case OUTLIER -> outlier().map(Outlier::sinceNanos);
+                default -> Optional.empty();
+            };
+        }
+
+        private Optional<Outlier> outlier() {
+            return statistics == null ? Optional.empty() : statistics.outlier();
+        }
+
+        /** Returns a hash of all but the figures, which change with every call. */
+        int version() {
+            return Objects.hash(
+                    entry.node(),
+                    entry.instance().key(),
+                    entry.state(),
+                    reason,
+                    ejection == null ? 0 : ejection.sinceNanos(),
+                    outlier().map(Outlier::sinceNanos));
+        }
+    }
+
+    RoutingDecisions(Catalog catalog, ApplicationRouting routing, MissingServiceTracker called) {
+        this.catalog = catalog;
+        this.routing = routing;
+        withoutFailover = routing.router().withoutFailover();
+        called.list(now).forEach(it -> tries.put(it.service(), it));
+        catalog.services().forEach(this::include);
+    }
+
+    /** Adds the decisions about a service. Those of this site are there from the start. */
+    void include(String service) {
+        Selection selection = selection(service);
+        Optional<Snapshot> calls =
+                routing.balancer(service).map(it -> it.balancer().snapshot(nowNanos));
+        Set<Target> seen = new HashSet<>();
+        BiConsumer<CatalogEntry, @Nullable InstanceState> add =
+                (entry, reason) -> {
+                    Target target = Target.of(entry.instance());
+                    Ejection ejection = calls.map(it -> it.ejections().get(target)).orElse(null);
+                    CallStatistics statistics =
+                            calls.filter(any -> seen.add(target))
+                                    .map(it -> it.statistics().get(target))
+                                    .orElse(null);
+                    decisions.put(
+                            new Key(entry.node(), entry.instance().key()),
+                            new Decision(entry, reason, ejection, statistics));
+                };
+        selection.entries().forEach(entry -> add.accept(entry, null));
+        selection.leftOut().forEach(add);
+        selection.remoteLeftOut().forEach(add);
+    }
+
+    /** Calls do not fail over to another site while another registry lists the service. */
+    Selection selection(String service) {
+        Tries tried = tries.get(service);
+        boolean isInOtherRegistry = tried != null && tried.found() == Found.IN_OTHER_REGISTRY;
+        return selections.computeIfAbsent(
+                service,
+                name ->
+                        isInOtherRegistry
+                                ? withoutFailover.select(catalog, name)
+                                : routing.select(catalog, name, nowNanos));
+    }
+
+    /** Returns empty if the catalog does not have the instance. */
+    Optional<Decision> about(NodeId node, Instance instance) {
+        return Optional.ofNullable(decisions.get(new Key(node, instance.key())));
+    }
+
+    Collection<Decision> all() {
+        return decisions.values();
+    }
+
+    /** Returns the services for which gossip had no instance at the last call, by name. */
+    Map<String, Tries> tries() {
+        return tries;
+    }
+
+    /** Returns the figures of the matching instances that this application has called lately. */
+    List<FiguresDescriptor> figures(Predicate<Instance> filter, Function<Instance, String> name) {
+        List<FiguresDescriptor> all = new ArrayList<>();
+        for (Decision it : decisions.values()) {
+            if (it.statistics != null && filter.test(it.entry.instance())) {
+                all.add(
+                        FiguresDescriptor.of(
+                                name.apply(it.entry.instance()), it.entry, it.statistics));
+            }
+        }
+        return all;
+    }
+
+    Instant instant(long nanos) {
+        return now.minusMillis(TimeUnit.NANOSECONDS.toMillis(nowNanos - nanos));
+    }
+}

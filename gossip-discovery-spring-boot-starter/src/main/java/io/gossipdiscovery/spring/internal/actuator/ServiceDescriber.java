@@ -1,0 +1,140 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.internal.common.SimilarNames;
+import io.gossipdiscovery.internal.report.TerminatedInstance;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.EndDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.ServiceState;
+import io.gossipdiscovery.spring.internal.actuator.SitesDescriptor.FailoverDescriptor;
+import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Found;
+import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Tries;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Describes whether this application can call a service, and if not, why. */
+final class ServiceDescriber {
+
+    /** Maximum number of terminated instances of a service. Older ones are omitted. */
+    private static final int MAX_TERMINATED = 10;
+
+    private final ClusterDescriber cluster;
+    private final RoutingDecisions decisions;
+    private final Map<String, List<InstanceDescriptor>> services;
+
+    /** Creates a describer for the result of {@link ClusterDescriber#services}. */
+    ServiceDescriber(ClusterDescriber cluster, Map<String, List<InstanceDescriptor>> services) {
+        this.cluster = cluster;
+        this.decisions = cluster.decisions;
+        this.services = services;
+    }
+
+    /**
+     * Describes the services that have no running instance, and those whose instances the load
+     * balancer finds in another registry, such as Eureka, or replaces by the fallback.
+     */
+    List<ServiceDescriptor> absent() {
+        return services.keySet().stream()
+                .map(name -> describe(name, List.of()))
+                .filter(
+                        it ->
+                                it.state() == ServiceState.OTHER_REGISTRY
+                                        || it.state() == ServiceState.FALLBACK
+                                        || it.instances().stream()
+                                                .noneMatch(ServiceDescriber::runs))
+                .toList();
+    }
+
+    /** Describes the service with the given name, ignoring case. */
+    Optional<ServiceDescriptor> service(String name) {
+        List<CatalogEntry> all = decisions.catalog.all(name);
+        if (!all.isEmpty() && all.get(0).site().isPresent()) {
+            decisions.include(name);
+            services.put(name, cluster.describe(name, all));
+        }
+        return services.keySet().stream()
+                .filter(name::equalsIgnoreCase)
+                .findFirst()
+                .map(known -> describe(known, decisions.catalog.remote(known)));
+    }
+
+    private ServiceDescriptor describe(String name, List<CatalogEntry> remote) {
+        List<InstanceDescriptor> instances = services.getOrDefault(name, List.of());
+        List<TerminatedInstance> ends = cluster.terminated(name);
+        Instant lastEnd = ends.isEmpty() ? null : ends.get(0).at();
+        Tries tried = decisions.tries().get(name);
+        ServiceState state = state(instances, lastEnd, tried);
+        FailoverDescriptor failover = FailoverDescriptor.of(decisions.selection(name)).orElse(null);
+        if (failover != null && failover.here() == 0) {
+            state = failover.lastResort() ? ServiceState.NO_REPLY : ServiceState.FAILED_OVER;
+        }
+        Instant failingSince =
+                tried != null && tried.found() == Found.NOWHERE ? tried.first() : null;
+        return new ServiceDescriptor(
+                name,
+                state,
+                instances.stream().anyMatch(ServiceDescriber::runs) ? null : lastEnd,
+                state == ServiceState.CALLABLE || failover != null ? null : failingSince,
+                instances,
+                decisions.figures(it -> isListedUnder(name, it), it -> name),
+                ends.stream().limit(MAX_TERMINATED).map(EndDescriptor::of).toList(),
+                state == ServiceState.UNKNOWN ? similarTo(name) : List.of(),
+                failover,
+                remote.isEmpty() ? null : cluster.describe(name, remote));
+    }
+
+    private List<String> similarTo(String name) {
+        List<String> known = new ArrayList<>(services.keySet());
+        known.removeIf(it -> services.getOrDefault(it, List.of()).isEmpty() && !existed(it));
+        decisions.catalog.sites().forEach(site -> known.addAll(site.services()));
+        return SimilarNames.of(name, known);
+    }
+
+    private static boolean isListedUnder(String name, Instance instance) {
+        return instance.qualifiedService().equalsIgnoreCase(name)
+                || instance.service().equalsIgnoreCase(name)
+                        && instance.remote().filter(Instance.Remote::isFailover).isPresent();
+    }
+
+    private boolean existed(String service) {
+        Tries tried = decisions.tries().get(service);
+        return !cluster.terminated(service).isEmpty()
+                || tried != null && tried.found() != Found.NOWHERE;
+    }
+
+    static ServiceState state(
+            List<InstanceDescriptor> instances, @Nullable Instant lastEnd, @Nullable Tries tried) {
+        if (instances.stream().anyMatch(it -> !it.state().mayHaveStopped() && it.callable())) {
+            return ServiceState.CALLABLE;
+        }
+        if (tried != null
+                && tried.found() == Found.IN_OTHER_REGISTRY
+                && (lastEnd == null || tried.last().isAfter(lastEnd))) {
+            return ServiceState.OTHER_REGISTRY;
+        }
+        if (tried != null && tried.found() == Found.AT_FALLBACK) {
+            return ServiceState.FALLBACK;
+        }
+        if (instances.stream().anyMatch(InstanceDescriptor::callable)) {
+            return ServiceState.NO_REPLY;
+        }
+        if (instances.stream().anyMatch(ServiceDescriber::runs)) {
+            return ServiceState.NOT_CALLABLE;
+        }
+        return instances.isEmpty() && lastEnd == null
+                ? ServiceState.UNKNOWN
+                : ServiceState.NO_INSTANCE;
+    }
+
+    private static boolean runs(InstanceDescriptor instance) {
+        return instance.state() != InstanceState.DEAD;
+    }
+}
