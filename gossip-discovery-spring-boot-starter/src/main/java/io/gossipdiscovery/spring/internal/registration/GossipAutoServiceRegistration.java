@@ -180,7 +180,8 @@ public final class GossipAutoServiceRegistration
      * Returns whether the current thread is closing an application context. Spring Boot then
      * publishes REFUSING_TRAFFIC, although the web server still answers. Only the stack
      * distinguishes this from an event that the application publishes, because the context is not
-     * marked as closed yet.
+     * marked as closed yet. {@code ContextClosedEvent} comes too late, because a listener of the
+     * earlier event may wait for longer than the grace period.
      */
     private static boolean isContextClosing() {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
@@ -286,16 +287,16 @@ public final class GossipAutoServiceRegistration
 
     private synchronized List<GossipRegistration> createRegistrations() {
         Instance.Key before = main.instance().key();
-        GossipDiscoveryProperties settings =
+        GossipDiscoveryProperties current =
                 hasStarted
                         ? GossipDiscoveryProperties.current(context.getEnvironment())
                         : properties;
-        Instance instance = own.describe(main, settings);
+        Instance instance = own.describe(main, current);
         List<GossipRegistration> created = new ArrayList<>();
         if (instance.port() > 0) {
             created.add(main);
         }
-        created.addAll(AdditionalServices.create(settings, instance));
+        created.addAll(AdditionalServices.create(current, instance));
         RegistrationState.of(main).describe(instance);
         hasStarted = true;
         registry.moveOverride(before, instance.key());

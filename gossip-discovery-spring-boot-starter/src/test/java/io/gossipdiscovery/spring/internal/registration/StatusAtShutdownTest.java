@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.event.ContextClosedEvent;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,14 +48,15 @@ class StatusAtShutdownTest {
                 .containsExactly(InstanceStatus.DRAINING);
     }
 
+    /** Fails if Spring renames the method by which the registration recognizes a shutdown. */
     @Test
-    void aListenerThatDelaysTheShutdownFindsTheRegistrationStopped() {
+    void aShutdownIsRecognizedAtItsFirstEvent() {
         GossipAutoServiceRegistration registration =
                 stock.getBean(GossipAutoServiceRegistration.class);
         List<Boolean> isRunning = new ArrayList<>();
         stock.addApplicationListener(
                 event -> {
-                    if (event instanceof ContextClosedEvent) {
+                    if (event instanceof AvailabilityChangeEvent<?>) {
                         isRunning.add(registration.isRunning());
                     }
                 });
