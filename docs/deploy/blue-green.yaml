@@ -5,7 +5,7 @@
 #
 # 1. Promote green, and wait until it gets calls. Kubernetes usually updates a pod's file within seconds, but may take over a minute:
 #      kubectl label pods --selector app=payments,color=green gossip-status=UP
-# 2. Put blue out of service. To go back, do these two steps with the colors exchanged:
+# 2. Take blue out of service. To go back, do these two steps with the colors exchanged:
 #      kubectl label pods --selector app=payments,color=blue gossip-status-
 # 3. A restarted container keeps its pod's labels, but a new pod gets those of the Deployment. So move the label there too, here or in this file.
 #    This replaces the pods in a rolling update:

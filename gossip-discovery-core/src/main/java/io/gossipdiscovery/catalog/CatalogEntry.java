@@ -47,7 +47,7 @@ public record CatalogEntry(
         /**
          * Validates the components.
          *
-         * @throws IllegalArgumentException if the version number {@code version} is negative
+         * @throws IllegalArgumentException if the version is negative
          */
         public External {
             Objects.requireNonNull(state, "state");

@@ -37,14 +37,14 @@ public enum InstanceState {
     /** The node of the instance was declared dead, but it may still run. A last resort. */
     DEAD("its node was declared dead"),
     /**
-     * The bridge or agent that registered the instance no longer does, but the instance may still
-     * run. A last resort.
+     * The bridge or agent that registered the instance has gone or released it, but the instance
+     * may still run. A last resort.
      */
-    UNCONFIRMED("the node that registered it has gone"),
+    UNCONFIRMED("no live node registers it any more"),
     /** The instance runs in another site, and no working link confirms it. A last resort. */
     SITE_DISCONNECTED("its site is disconnected"),
     /** The instance is not confirmed to be running, and a check could not connect to its port. */
-    UNREACHABLE("it is unconfirmed, and its port accepts no connection"),
+    UNREACHABLE("it may have stopped, and its port accepts no connection"),
     /** The instance has no port, so it can be listed but not called. */
     NO_PORT("it has no port"),
     /** A filter of the application rejects the instance. */

@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Sends events and queries, which expect a response, to members, including this node.
+ * Sends events and queries to members, including this node. A query expects a response.
  *
  * <pre>{@code
  * Messaging messaging = node.messaging();
@@ -80,9 +80,9 @@ public interface Messaging {
     CompletableFuture<QueryResponses> query(String name, byte[] payload, Duration timeout);
 
     /**
-     * Sends a request to the selected live members. The future completes when all have responded,
-     * or on timeout. It does not wait for a member whose process has ended. {@link
-     * QueryResponses#missing} lists the members that did not respond. A handler gets the request at
+     * Sends a query to the selected live members. The future completes when all have responded, or
+     * on timeout. It does not wait for a member whose process has ended. {@link
+     * QueryResponses#missing} lists the members that did not respond. A handler gets the query at
      * most once.
      *
      * <p>The future completes on a thread of this node. It is cancelled if this node fails or is
@@ -93,8 +93,8 @@ public interface Messaging {
      * @param onResponse receives each response when it arrives, one at a time. The future does not
      *     wait for it
      * @throws IllegalArgumentException if the name or the payload is too long
-     * @throws IllegalStateException if too many requests are pending, or if this node has left or
-     *     is closed
+     * @throws IllegalStateException if too many queries are pending, or if this node has left or is
+     *     closed
      */
     CompletableFuture<QueryResponses> query(
             String name,
@@ -105,10 +105,10 @@ public interface Messaging {
 
     /**
      * Registers the handler for {@linkplain #query queries} with this name, replacing any previous
-     * one. The handler gets one request at a time, on a thread of this node.
+     * one. The handler gets one query at a time, on a thread of this node.
      *
-     * @param handler maps the request payload to the response payload: at most 64 KB, or null if
-     *     this member has no response
+     * @param handler maps the query payload to the response payload: at most 64 KB, or null if this
+     *     member has no response
      */
     Subscription respond(String name, Function<byte[], byte @Nullable []> handler);
 }

@@ -36,8 +36,7 @@ public record ExternalInstance(
     /**
      * Checks the values.
      *
-     * @throws IllegalArgumentException if the version number {@code version} is negative or above
-     *     {@link #MAX_VERSION}
+     * @throws IllegalArgumentException if the version is negative or above {@link #MAX_VERSION}
      */
     public ExternalInstance {
         Objects.requireNonNull(instance, "instance");

@@ -3,7 +3,7 @@ package io.gossipdiscovery.model;
 import io.gossipdiscovery.annotation.UnstableApi;
 
 /**
- * The state of a {@link ExternalInstance}, which is an instance that a node registers on behalf of
+ * The state of an {@link ExternalInstance}, which is an instance that a node registers on behalf of
  * another process. The state tells where that process runs, or why it may have failed. If several
  * nodes register the same instance, the healthiest state applies.
  *

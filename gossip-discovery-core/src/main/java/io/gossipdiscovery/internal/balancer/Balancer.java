@@ -77,7 +77,7 @@ public final class Balancer<T> {
      * Returns instances for the application to filter with its own routing rules, for example by
      * API version. The list is the same object until its contents change.
      */
-    public synchronized List<T> offer(Offer offer, long nowNanos) {
+    public synchronized List<T> offer(CandidateSubset offer, long nowNanos) {
         return instances.offer(offer, nowNanos);
     }
 
@@ -90,7 +90,7 @@ public final class Balancer<T> {
      * @return empty if there is no instance
      */
     public synchronized Optional<T> pick(Collection<Target> tried, long nowNanos) {
-        return pick(offer(Offer.ALL, nowNanos), tried, nowNanos);
+        return pick(offer(CandidateSubset.ALL, nowNanos), tried, nowNanos);
     }
 
     /**
@@ -108,7 +108,7 @@ public final class Balancer<T> {
 
     /**
      * Picks one of these instances, provided that one is healthy or is due for a recovery trial. If
-     * the result is empty, apply the routing rules to a wider {@link Offer}.
+     * the result is empty, apply the routing rules to a wider {@link CandidateSubset}.
      */
     public synchronized Optional<T> pickIfHealthy(
             List<T> left, Collection<Target> tried, long nowNanos) {

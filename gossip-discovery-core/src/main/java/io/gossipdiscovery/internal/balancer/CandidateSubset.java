@@ -10,7 +10,7 @@ package io.gossipdiscovery.internal.balancer;
  * zone has a healthy one. A filter that requires a certain version can still find it among all
  * instances.
  */
-public enum Offer {
+public enum CandidateSubset {
     /**
      * The highest-priority instances to which the caller can connect. If no local one is left, the
      * first standby instances take their place. This list suits a load balancer that treats all

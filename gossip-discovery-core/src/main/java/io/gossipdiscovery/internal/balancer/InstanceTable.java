@@ -44,8 +44,9 @@ final class InstanceTable<T> {
     private final DoubleSupplier random;
 
     /**
-     * One record for each address of a candidate, and for those that were called although they are
-     * unlisted. A record belongs to one process and one group: if either changes, it is replaced.
+     * One record for each address of a candidate, and, until the next update, for each unlisted
+     * instance that the routing rules have returned. A record belongs to one process and one group:
+     * if either changes, it is replaced.
      */
     private final Map<Target, TrackedInstance> records = new LinkedHashMap<>();
 
@@ -56,7 +57,7 @@ final class InstanceTable<T> {
     private final Map<T, Member<T>> membersByInstance = new IdentityHashMap<>();
 
     /** A cache, which must be cleared whenever the candidates or the ejections change. */
-    private final Map<Offer, Offered<T>> offers = new EnumMap<>(Offer.class);
+    private final Map<CandidateSubset, Offered<T>> offers = new EnumMap<>(CandidateSubset.class);
 
     private @Nullable Long standbyCallNanos;
 
@@ -162,13 +163,13 @@ final class InstanceTable<T> {
         return standbyCallNanos != null && nowNanos - standbyCallNanos < FAILOVER_PAUSE_NANOS;
     }
 
-    List<T> offer(Offer offer, long nowNanos) {
+    List<T> offer(CandidateSubset offer, long nowNanos) {
         ejections.expire(nowNanos);
         return offers.computeIfAbsent(offer, this::newOffer).instances;
     }
 
-    private Offered<T> newOffer(Offer offer) {
-        List<Member<T>> usable = offer == Offer.ALL ? members : withoutEjected(members);
+    private Offered<T> newOffer(CandidateSubset offer) {
+        List<Member<T>> usable = offer == CandidateSubset.ALL ? members : withoutEjected(members);
         List<Member<T>> offered = new ArrayList<>(select(offer, usable));
         // If all instances of an API version are ejected, add them back. Otherwise, the
         // application's routing rules might send the call to a different version.
@@ -181,12 +182,14 @@ final class InstanceTable<T> {
         return new Offered<>(instances, PriorityLevel.of(withoutEjected(offered)));
     }
 
-    private List<Member<T>> select(Offer offer, List<Member<T>> all) {
-        return offer == Offer.PREFERRED ? PriorityLevel.preferred(all, Member::candidate) : all;
+    private List<Member<T>> select(CandidateSubset offer, List<Member<T>> all) {
+        return offer == CandidateSubset.PREFERRED
+                ? PriorityLevel.preferred(all, Member::candidate)
+                : all;
     }
 
     List<PriorityLevel<T>> levels(long nowNanos) {
-        return levelsOf(offer(Offer.ALL, nowNanos), nowNanos);
+        return levelsOf(offer(CandidateSubset.ALL, nowNanos), nowNanos);
     }
 
     /** Groups these instances by priority. Ejected ones are left out, unless there is no other. */

@@ -187,7 +187,7 @@ public final class LocalExternalInstances {
         return theirs != null && theirs.version() > mine.version();
     }
 
-    /** Ends the deregistrations that are older than {@link #TOMBSTONE_TIME}. */
+    /** Drops the tombstones that are older than {@link #TOMBSTONE_TIME}. */
     public boolean expire(long nowNanos) {
         List<Instance.Key> old =
                 deregisteredNanos.entrySet().stream()

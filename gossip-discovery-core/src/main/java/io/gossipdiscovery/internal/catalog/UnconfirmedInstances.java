@@ -67,7 +67,8 @@ public final class UnconfirmedInstances {
     // Invariants, which hold after each update:
     // - Each row is in all three indexes, and size is the number of rows, at most MAX_ROWS.
     // - The lists are sorted by age, and none is empty.
-    // - No live member has registered the instance of a row, so the catalog lists it only once.
+    // - A member's own instance has a row only while no visible member is at that member's address.
+    // - An external instance has a row only while no live member has a copy of it.
     private final Map<String, List<Row>> byService = new TreeMap<>();
     private final Map<Target, List<Row>> byTarget = new HashMap<>();
     private final Map<Address, List<Row>> byMember = new HashMap<>();

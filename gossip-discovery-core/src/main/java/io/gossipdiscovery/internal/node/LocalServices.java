@@ -43,7 +43,7 @@ public final class LocalServices {
     private final BooleanSupplier isActive;
     private final AtomicBoolean isPublishing = new AtomicBoolean();
 
-    private final NodeState view;
+    private final NodeView view;
     private final External externalInstances;
 
     /** The node's own instances, in the order of their registration. */
@@ -79,7 +79,7 @@ public final class LocalServices {
             SortedMap<String, String> labels,
             Supervisor supervisor,
             BooleanSupplier isActive,
-            NodeState view,
+            NodeView view,
             ScheduledExecutorService background) {
         this.view = view;
         this.host = view.self().address().host();
@@ -113,7 +113,7 @@ public final class LocalServices {
             if (instance.remote().isPresent()) {
                 throw new IllegalArgumentException(
                         instance.name()
-                                + " runs in another site, so this node can only register it");
+                                + " runs in another site, so it can only be an external instance");
             }
             checkHosts(instance);
         }

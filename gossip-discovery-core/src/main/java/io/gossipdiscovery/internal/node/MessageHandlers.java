@@ -30,14 +30,14 @@ import java.util.function.Function;
 /** Passes events, queries and responses from the event loop to the threads of the application. */
 final class MessageHandlers implements SwimListener {
     /**
-     * Maximum number of queries that may be waiting for responses. Further requests fail with an
+     * Maximum number of queries that may be waiting for responses. Further queries fail with an
      * exception.
      */
     static final int MAX_OPEN_QUERIES = 64;
 
     /**
      * Maximum number of queries that are either waiting for responses or still running the
-     * application's callbacks. Further requests fail with an exception.
+     * application's callbacks. Further queries fail with an exception.
      */
     private static final int MAX_UNFINISHED_QUERIES = 2 * MAX_OPEN_QUERIES;
 
@@ -173,7 +173,7 @@ final class MessageHandlers implements SwimListener {
     }
 
     /**
-     * A request that this node has sent with {@code Messaging.query}, and that is still waiting for
+     * A query that this node has sent with {@code Messaging.query}, and that is still waiting for
      * responses.
      */
     private static final class OpenQuery {

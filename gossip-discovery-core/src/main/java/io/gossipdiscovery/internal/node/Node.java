@@ -83,7 +83,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     private final PacketCipher cipher;
     private final KeyWarnings keyWarnings;
     private final NodeExecutors threads;
-    private final NodeState view;
+    private final NodeView view;
     private final History history;
     private final WarningLogger warnings;
     private final ProblemMonitor problems;
@@ -136,7 +136,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         keySource = new KeySource(config);
         cipher = new PacketCipher(config.cluster(), keySource.read(), random);
         keyWarnings = new KeyWarnings(log);
-        view = new NodeState(self, threads, network, this::newest);
+        view = new NodeView(self, threads, network, this::newest);
         history =
                 new History(self, CLOCK, eventLoop.counters()::bytes, new ClusterEventLogger(log));
         view.recordWith(history::catalogChanged);
@@ -286,7 +286,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         return config;
     }
 
-    public NodeState view() {
+    public NodeView view() {
         return view;
     }
 

@@ -60,7 +60,7 @@ final class NodeMessaging implements Messaging {
     private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
     private final Supervisor supervisor;
-    private final NodeState view;
+    private final NodeView view;
     private final NodeExecutors threads;
     private final MessageHandlers handlers;
     private final BooleanSupplier isActive;
@@ -81,7 +81,7 @@ final class NodeMessaging implements Messaging {
 
     NodeMessaging(
             Supervisor supervisor,
-            NodeState view,
+            NodeView view,
             NodeExecutors threads,
             MessageHandlers handlers,
             BooleanSupplier isActive) {

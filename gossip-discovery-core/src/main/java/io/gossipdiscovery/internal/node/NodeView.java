@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  * The members, catalog and health that the application sees. Only the event loop updates this
  * state, and any thread may read it.
  */
-public final class NodeState implements SwimListener, CatalogDriver.Host {
+public final class NodeView implements SwimListener, CatalogDriver.Host {
 
     private final NodeExecutors threads;
     private final Network network;
@@ -53,7 +53,7 @@ public final class NodeState implements SwimListener, CatalogDriver.Host {
      *
      * @param runtime returns the newest runtime, whose event loop updates this state
      */
-    NodeState(
+    NodeView(
             NodeId self,
             NodeExecutors threads,
             Network network,

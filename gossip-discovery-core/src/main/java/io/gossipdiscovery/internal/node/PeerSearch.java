@@ -39,7 +39,7 @@ final class PeerSearch {
 
     private final NodeConfig config;
     private final Seeds seeds;
-    private final NodeState view;
+    private final NodeView view;
     private final NodeExecutors threads;
     private final KeyWarnings keyWarnings;
     private final IncompatiblePeerLogger versionConflicts;
@@ -49,7 +49,7 @@ final class PeerSearch {
     PeerSearch(
             NodeConfig config,
             Seeds seeds,
-            NodeState view,
+            NodeView view,
             NodeExecutors threads,
             KeyWarnings keyWarnings) {
         this.config = config;

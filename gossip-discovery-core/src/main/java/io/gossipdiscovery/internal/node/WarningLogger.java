@@ -30,7 +30,7 @@ final class WarningLogger implements SwimListener {
 
     private static final Logger log = BackgroundLog.getLogger(Node.class);
 
-    private final NodeState view;
+    private final NodeView view;
     private final boolean hasSeeds;
     private final AtomicBoolean hasWarnedAboutEvents = new AtomicBoolean();
 
@@ -43,7 +43,7 @@ final class WarningLogger implements SwimListener {
     private volatile boolean isUnreached;
     private boolean ignoresMetadata;
 
-    WarningLogger(NodeState view, boolean hasSeeds) {
+    WarningLogger(NodeView view, boolean hasSeeds) {
         this.hasSeeds = hasSeeds;
         this.view = view;
     }

@@ -280,7 +280,7 @@ public final class Swim {
 
     /**
      * Sends a query to the given members. Calls {@link SwimListener#responseReceived} for each
-     * answer, and then {@link SwimListener#queryEnded}.
+     * response, and then {@link SwimListener#queryEnded}.
      *
      * @param query its sequence number must be unique on this node
      */
@@ -290,7 +290,7 @@ public final class Swim {
     }
 
     /**
-     * Sends the application's answer to the node that asked a query. Call it after {@link
+     * Sends the application's response to the node that sent a query. Call it after {@link
      * SwimListener#queryReceived}.
      */
     public void respond(long nowNanos, NodeId asker, Message.QueryResponse response) {

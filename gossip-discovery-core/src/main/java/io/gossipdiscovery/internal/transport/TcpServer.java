@@ -21,9 +21,9 @@ final class TcpServer extends ChannelInboundHandlerAdapter {
     private static final int MAX_UNAUTHENTICATED_BYTES = 3 * WireFormat.MAX_TCP_BYTES;
 
     /**
-     * The maximum total size of the request responses that are buffered because clients have not
-     * read them yet. Above this limit, the oldest connections are closed. A single response may
-     * exceed the limit.
+     * The maximum total size of the responses that are buffered because clients have not read them
+     * yet. Above this limit, the oldest connections are closed. A single response may exceed the
+     * limit.
      */
     private static final int MAX_UNREAD_ANSWER_BYTES = 4 << 20;
 

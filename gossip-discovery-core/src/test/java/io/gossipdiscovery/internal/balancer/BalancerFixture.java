@@ -145,7 +145,7 @@ final class BalancerFixture {
         return checked;
     }
 
-    List<String> offer(Offer offer) {
+    List<String> offer(CandidateSubset offer) {
         return balancer.offer(offer, now);
     }
 

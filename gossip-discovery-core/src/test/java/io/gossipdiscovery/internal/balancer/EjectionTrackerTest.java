@@ -57,7 +57,7 @@ class EjectionTrackerTest {
 
         assertThat(stock.check()).containsExactly("a");
 
-        assertThat(stock.offer(Offer.PREFERRED)).contains("a");
+        assertThat(stock.offer(CandidateSubset.PREFERRED)).contains("a");
         assertThat(stock.events()).isEmpty();
     }
 
@@ -92,18 +92,18 @@ class EjectionTrackerTest {
     @Test
     void aCheckCanBeRequestedForAnInstanceWhoseCallsReportNothing() {
         stock.balancer.requestCheck("a", stock.now);
-        assertThat(stock.offer(Offer.PREFERRED)).contains("a");
+        assertThat(stock.offer(CandidateSubset.PREFERRED)).contains("a");
 
         stock.check("a");
 
-        assertThat(stock.offer(Offer.PREFERRED)).doesNotContain("a");
+        assertThat(stock.offer(CandidateSubset.PREFERRED)).doesNotContain("a");
     }
 
     @Test
     void ifAllInstancesAreEjectedAllAreCalled() {
         stock.failToConnect(REFUSED, "a", "b", "c");
 
-        assertThat(stock.offer(Offer.PREFERRED)).containsExactly("a", "b", "c");
+        assertThat(stock.offer(CandidateSubset.PREFERRED)).containsExactly("a", "b", "c");
         assertThat(stock.balancer.pick(List.of(), stock.now)).isPresent();
     }
 
@@ -114,10 +114,10 @@ class EjectionTrackerTest {
         stock.failToConnect(REFUSED, "a");
 
         earlier.end(SUCCESS, stock.now);
-        assertThat(stock.offer(Offer.PREFERRED)).doesNotContain("a");
+        assertThat(stock.offer(CandidateSubset.PREFERRED)).doesNotContain("a");
 
         stock.balancer.start("a", stock.now).end(SUCCESS, stock.now);
-        assertThat(stock.offer(Offer.PREFERRED)).contains("a");
+        assertThat(stock.offer(CandidateSubset.PREFERRED)).contains("a");
     }
 
     @Test
@@ -127,7 +127,7 @@ class EjectionTrackerTest {
 
         slow.end(TIMED_OUT, stock.now);
 
-        assertThat(stock.offer(Offer.PREFERRED)).contains("a");
+        assertThat(stock.offer(CandidateSubset.PREFERRED)).contains("a");
     }
 
     @Test
@@ -137,7 +137,7 @@ class EjectionTrackerTest {
 
         stock.balancer.start("a", stock.now).end(SUCCESS, stock.now);
 
-        assertThat(stock.offer(Offer.PREFERRED)).containsExactly("a", "b");
+        assertThat(stock.offer(CandidateSubset.PREFERRED)).containsExactly("a", "b");
     }
 
     @Test
@@ -145,9 +145,9 @@ class EjectionTrackerTest {
         stock.failToConnect(REFUSED, "a");
 
         stock.pass(Balancer.DEFAULT_EJECTION_TIME.minusNanos(1));
-        assertThat(stock.offer(Offer.PREFERRED)).doesNotContain("a");
+        assertThat(stock.offer(CandidateSubset.PREFERRED)).doesNotContain("a");
         stock.pass(Duration.ofNanos(1));
-        assertThat(stock.offer(Offer.PREFERRED)).contains("a");
+        assertThat(stock.offer(CandidateSubset.PREFERRED)).contains("a");
     }
 
     @Test
@@ -157,7 +157,7 @@ class EjectionTrackerTest {
 
         stock.failToConnect(REFUSED, "a");
 
-        assertThat(stock.offer(Offer.PREFERRED)).contains("a");
+        assertThat(stock.offer(CandidateSubset.PREFERRED)).contains("a");
         assertThat(stock.check("a")).isEmpty();
     }
 }

@@ -236,7 +236,7 @@ class FailoverTest {
     /** Lets a call and its check fail for each instance of a site. */
     private void refuse(String site) {
         update();
-        for (Instance instance : balancer.offer(Offer.ALL, now)) {
+        for (Instance instance : balancer.offer(CandidateSubset.ALL, now)) {
             if (instance.host().startsWith(site)) {
                 balancer.start(instance, now).end(ConnectionFailure.REFUSED, now);
             }

@@ -27,19 +27,20 @@ class InstanceTableTest {
         stock.list(healthy("a"), healthy("b"), standby("us"), lastResort("unconfirmed"));
         stock.failToConnect(REFUSED, "b");
 
-        assertThat(stock.offer(Offer.PREFERRED)).containsExactly("a");
-        assertThat(stock.offer(Offer.CONNECTABLE)).containsExactly("a", "us", "unconfirmed");
-        assertThat(stock.offer(Offer.ALL)).containsExactly("a", "b", "us", "unconfirmed");
+        assertThat(stock.offer(CandidateSubset.PREFERRED)).containsExactly("a");
+        assertThat(stock.offer(CandidateSubset.CONNECTABLE))
+                .containsExactly("a", "us", "unconfirmed");
+        assertThat(stock.offer(CandidateSubset.ALL)).containsExactly("a", "b", "us", "unconfirmed");
     }
 
     @Test
     void anOfferIsTheSameObjectUntilItChanges() {
         stock.list(healthy("a"), healthy("b"));
-        List<String> before = stock.offer(Offer.PREFERRED);
+        List<String> before = stock.offer(CandidateSubset.PREFERRED);
 
         stock.call(100);
 
-        assertThat(stock.offer(Offer.PREFERRED)).isSameAs(before);
+        assertThat(stock.offer(CandidateSubset.PREFERRED)).isSameAs(before);
     }
 
     @Test
@@ -70,7 +71,7 @@ class InstanceTableTest {
         List<String> called = new ArrayList<>();
         while (called.size() < count) {
             String host =
-                    Stream.of(Offer.values())
+                    Stream.of(CandidateSubset.values())
                             .map(stock::offer)
                             .map(it -> it.subList(it.size() - 1, it.size()))
                             .flatMap(
@@ -97,8 +98,8 @@ class InstanceTableTest {
                 healthy("new").withApiVersion("2"));
         stock.failToConnect(REFUSED, "old-2", "new");
 
-        assertThat(stock.offer(Offer.PREFERRED)).containsExactly("old-1", "new");
-        assertThat(stock.offer(Offer.CONNECTABLE)).containsExactly("old-1", "new");
+        assertThat(stock.offer(CandidateSubset.PREFERRED)).containsExactly("old-1", "new");
+        assertThat(stock.offer(CandidateSubset.CONNECTABLE)).containsExactly("old-1", "new");
         assertThat(choose("new")).isEqualTo("new");
         assertThat(stock.call(10)).containsOnly("old-1");
     }

@@ -40,10 +40,10 @@ public interface GossipEvents {
     void publish(Object event);
 
     /**
-     * Sends a request to all applications in the cluster and collects their responses. The future
+     * Sends a query to all applications in the cluster and collects their responses. The future
      * completes when all have responded, or after the timeout, on a thread of the node.
      *
-     * @param query the request, which is sent as JSON to the {@link QueryHandler} for its class
+     * @param query the object that is sent as JSON to the {@link QueryHandler} for its class
      * @param response type of the responses
      * @throws IllegalArgumentException if the query is too large
      * @throws IllegalStateException if too many queries are open, or the node is not running

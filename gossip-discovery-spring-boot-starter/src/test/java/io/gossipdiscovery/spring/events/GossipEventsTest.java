@@ -44,7 +44,7 @@ class GossipEventsTest {
                 new Class<?>[] {Shop.class},
                 "spring.jackson.property-naming-strategy=" + naming,
                 "gossip.discovery.event-types="
-                        + Stream.of(PriceChanged.class, Offer.class, WriteOnly.class)
+                        + Stream.of(PriceChanged.class, CandidateSubset.class, WriteOnly.class)
                                 .map(Class::getName)
                                 .collect(Collectors.joining(",")));
     }
@@ -109,20 +109,22 @@ class GossipEventsTest {
     @Test
     void anEventKeepsItsTimeZoneAndMayLackANewField() {
         ZonedDateTime end = ZonedDateTime.parse("2026-01-01T00:30+01:00[Europe/Berlin]");
-        Queue<Offer> offers = stock.getBean(Received.class).offers;
+        Queue<CandidateSubset> offers = stock.getBean(Received.class).offers;
 
-        cart.getBean(GossipEvents.class).publish(new Offer(end, 1));
-        publishJson(Offer.class, "{}");
+        cart.getBean(GossipEvents.class).publish(new CandidateSubset(end, 1));
+        publishJson(CandidateSubset.class, "{}");
 
         await().atMost(LIMIT).until(() -> offers.size() == 2);
         assertThat(offers)
-                .extracting(Offer::toString)
-                .containsExactly(new Offer(end, 1).toString(), new Offer(null, 0).toString());
+                .extracting(CandidateSubset::toString)
+                .containsExactly(
+                        new CandidateSubset(end, 1).toString(),
+                        new CandidateSubset(null, 0).toString());
     }
 
     @Test
     void anEventThatCannotBeReadIsReportedAsLost() {
-        publishJson(Offer.class, "[");
+        publishJson(CandidateSubset.class, "[");
 
         await().atMost(LIMIT).until(() -> !stock.getBean(Received.class).losses.isEmpty());
     }
@@ -149,7 +151,7 @@ class GossipEventsTest {
                 .publish(type.getName(), json.getBytes(StandardCharsets.UTF_8));
     }
 
-    record Offer(ZonedDateTime end, int cents) {}
+    record CandidateSubset(ZonedDateTime end, int cents) {}
 
     static final class WriteOnly {
         public final int sum;
@@ -181,11 +183,11 @@ class GossipEventsTest {
 
     static class Received {
         final Queue<PriceChanged> events = new ConcurrentLinkedQueue<>();
-        final Queue<Offer> offers = new ConcurrentLinkedQueue<>();
+        final Queue<CandidateSubset> offers = new ConcurrentLinkedQueue<>();
         final Queue<EventsLost> losses = new ConcurrentLinkedQueue<>();
 
         @EventListener
-        void add(Offer offer) {
+        void add(CandidateSubset offer) {
             offers.add(offer);
         }
 

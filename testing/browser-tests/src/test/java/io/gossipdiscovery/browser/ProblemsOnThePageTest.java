@@ -56,7 +56,7 @@ class ProblemsOnThePageTest {
                 "edge-1",
                 ProblemKind.BRIDGE_SELF_PRESERVATION,
                 "<b>Most heartbeats</b> are missing.");
-        awaitHeadline(CALM, "may have ended. <b>Most heartbeats</b> are missing.", "warning");
+        awaitHeadline(CALM, "may have ended. <b>Most heartbeats</b> are missing.", "caution");
         cluster.announce(
                 "stock-1",
                 ProblemKind.TCP_BLOCKED,

@@ -85,7 +85,7 @@ class ServicesOnThePageTest {
         browser.await(
                 ".large-tiles [data-show='billing-1']", "registered by edge-1, which has ended");
         browser.click(".large-tiles [data-show='db-1'] small");
-        browser.await("aside", "The member that registered it has gone.");
+        browser.await("aside", "No live member registers it any more.");
         assertThat(browser.consoleMessages()).isEmpty();
     }
 

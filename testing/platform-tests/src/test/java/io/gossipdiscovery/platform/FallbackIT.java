@@ -81,11 +81,11 @@ class FallbackIT {
                 .until(() -> !namespace.stateOf("orders", storefront).equals("CALLABLE"));
         int from = traffic.round();
         traffic.continueFor(3);
-        Calls held = traffic.stop().from(from);
+        Calls excluded = traffic.stop().from(from);
         orders.forEach(pod -> namespace.get(pod, "/status?value=UP"));
 
-        held.print("answered while out of service", Calls::answered);
-        assertThat(held.on(GOSSIP).answered().list()).isEmpty();
-        assertThat(held.on(NEW_CONNECTIONS).answered().list()).isNotEmpty();
+        excluded.print("answered while out of service", Calls::answered);
+        assertThat(excluded.on(GOSSIP).answered().list()).isEmpty();
+        assertThat(excluded.on(NEW_CONNECTIONS).answered().list()).isNotEmpty();
     }
 }

@@ -4,9 +4,9 @@ import io.gossipdiscovery.calls.Rule.Wish;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.CandidateSubset;
 import io.gossipdiscovery.internal.balancer.CheckRequest;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
-import io.gossipdiscovery.internal.balancer.Offer;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
@@ -137,15 +137,16 @@ interface Client {
         @Override
         public Optional<Attempt> start(Wish wish, List<Target> tried) {
             long now = timeline.nanos();
-            List<Endpoint> preferred = rule.apply(balancer.offer(Offer.PREFERRED, now), wish);
+            List<Endpoint> preferred =
+                    rule.apply(balancer.offer(CandidateSubset.PREFERRED, now), wish);
             return balancer.pickIfHealthy(preferred, tried, now)
-                    .or(() -> pick(Offer.CONNECTABLE, wish, tried))
+                    .or(() -> pick(CandidateSubset.CONNECTABLE, wish, tried))
                     .or(() -> balancer.pick(preferred, tried, now))
-                    .or(() -> pick(Offer.ALL, wish, tried))
+                    .or(() -> pick(CandidateSubset.ALL, wish, tried))
                     .map(it -> attemptOf(balancer.start(it, now)));
         }
 
-        private Optional<Endpoint> pick(Offer offer, Wish wish, List<Target> tried) {
+        private Optional<Endpoint> pick(CandidateSubset offer, Wish wish, List<Target> tried) {
             long now = timeline.nanos();
             return balancer.pick(rule.apply(balancer.offer(offer, now), wish), tried, now);
         }

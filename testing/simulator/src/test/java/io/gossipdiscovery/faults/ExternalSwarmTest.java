@@ -34,7 +34,7 @@ class ExternalSwarmTest {
      */
     private static final int KEYS = 80;
 
-    /** The claims of each process, which is known by its events. */
+    /** The external instances of each process, which is known by its events. */
     private final Map<Object, LocalExternalInstances> registered = new IdentityHashMap<>();
 
     private SimCluster cluster;

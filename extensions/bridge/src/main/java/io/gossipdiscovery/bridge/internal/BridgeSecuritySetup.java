@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Checks that the settings protect each port, and reads the tokens and the certificate. */
-final class BridgeSecurity {
+final class BridgeSecuritySetup {
     private static final Logger log = BackgroundLog.getLogger(RunningBridge.class);
 
     /** The interval at which the token and certificate files are checked for changes. */
@@ -47,7 +47,7 @@ final class BridgeSecurity {
      *
      * @throws BridgeSettingException if a port has no protection, or a file is wrong
      */
-    BridgeSecurity(BridgeConfig config) {
+    BridgeSecuritySetup(BridgeConfig config) {
         this.config = config;
         config.ports().forEach(this::check);
         for (Api api : config.open()) {

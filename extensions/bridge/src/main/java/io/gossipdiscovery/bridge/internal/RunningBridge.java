@@ -59,7 +59,7 @@ public final class RunningBridge implements Bridge {
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final EventLoopGroup thread;
     private final BridgeContext context;
-    private final BridgeSecurity security;
+    private final BridgeSecuritySetup security;
     private final ReadinessTracker readiness;
     private final ConnectionQuotas connections =
             new ConnectionQuotas(ConnectionQuotas.Limits.standard());
@@ -81,7 +81,7 @@ public final class RunningBridge implements Bridge {
     private RunningBridge(
             RunningNode node, BridgeConfig config, Supplier<Map<String, Long>> linkCounters) {
         this.linkCounters = linkCounters;
-        security = new BridgeSecurity(config);
+        security = new BridgeSecuritySetup(config);
         thread = ServerPorts.newLoop("gossip-bridge");
         context = new BridgeContext(node, config, thread.next(), new BridgeCounters());
         readiness = new ReadinessTracker(context);

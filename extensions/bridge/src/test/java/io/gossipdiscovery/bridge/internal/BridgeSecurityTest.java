@@ -53,12 +53,12 @@ class BridgeSecurityTest {
 
         BridgeSettingException error =
                 catchThrowableOfType(
-                        BridgeSettingException.class, () -> new BridgeSecurity(exposed));
+                        BridgeSettingException.class, () -> new BridgeSecuritySetup(exposed));
 
         assertThat(error.getMessage(name -> "--" + name))
                 .startsWith("--" + api + " is 0.0.0.0:0")
                 .endsWith("add " + api + " to --open.");
-        new BridgeSecurity(exposed.withOpen(List.of(api)));
+        new BridgeSecuritySetup(exposed.withOpen(List.of(api)));
     }
 
     @Test
@@ -70,7 +70,7 @@ class BridgeSecurityTest {
                         .withOpen(List.of(Api.EUREKA))
                         .withTokenFile(tokens(TOKEN + " read"));
 
-        assertThatThrownBy(() -> new BridgeSecurity(config))
+        assertThatThrownBy(() -> new BridgeSecuritySetup(config))
                 .hasMessageContaining("DNS has no tokens");
     }
 

@@ -24,7 +24,7 @@ import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.SiteLink.State;
-import io.gossipdiscovery.sites.internal.link.InstanceGroups;
+import io.gossipdiscovery.sites.internal.link.InstanceBatches;
 import io.gossipdiscovery.sites.internal.link.LinkCipher;
 import io.gossipdiscovery.sites.internal.link.LinkKeys;
 import io.gossipdiscovery.sites.internal.link.PollRequest;
@@ -305,13 +305,13 @@ class LinksTest {
                                 SiteText.of("eu").withLink(sites.link("us")).parse().links().get(0))
                         .ciphers()
                         .ownPolls();
-        InstanceGroups imported =
-                InstanceGroups.of(List.of(new InstanceGroups.Entry(instance("orders", 1))));
+        InstanceBatches imported =
+                InstanceBatches.of(List.of(new InstanceBatches.Entry(instance("orders", 1))));
         long startNanos = System.nanoTime();
         URI url = url(sites.exportOrders(seed));
         List<Integer> statuses = new ArrayList<>();
 
-        for (InstanceGroups has : List.of(imported, InstanceGroups.EMPTY)) {
+        for (InstanceBatches has : List.of(imported, InstanceBatches.EMPTY)) {
             PollRequest poll =
                     new PollRequest(
                             "eu",

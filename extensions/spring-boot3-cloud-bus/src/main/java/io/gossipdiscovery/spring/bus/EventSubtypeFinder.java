@@ -14,8 +14,8 @@ import java.util.List;
  * Finds the subtypes of {@link RemoteApplicationEvent} that are registered with the application's
  * Jackson 2 {@link ObjectMapper}.
  */
-final class MapperSubtypes {
-    private MapperSubtypes() {}
+final class EventSubtypeFinder {
+    private EventSubtypeFinder() {}
 
     static List<Class<?>> find(BeanFactory beans) {
         // Fall back to a default mapper if the application has several mappers, or none.

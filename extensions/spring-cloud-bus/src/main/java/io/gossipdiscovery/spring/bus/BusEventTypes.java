@@ -41,7 +41,7 @@ final class BusEventTypes {
                                 beans.getBeanClassLoader()));
             }
         }
-        types.addAll(MapperSubtypes.find(beans));
+        types.addAll(EventSubtypeFinder.find(beans));
         return types;
     }
 

@@ -14,8 +14,8 @@ import java.util.List;
  * Finds the bus event classes that are registered as subtypes with the application's Jackson 3
  * {@link JsonMapper}.
  */
-final class MapperSubtypes {
-    private MapperSubtypes() {}
+final class EventSubtypeFinder {
+    private EventSubtypeFinder() {}
 
     static List<Class<?>> find(BeanFactory beans) {
         DeserializationConfig config = beans.getBean(JsonMapper.class).deserializationConfig();

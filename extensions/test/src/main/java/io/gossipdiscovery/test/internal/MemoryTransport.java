@@ -38,7 +38,7 @@ final class MemoryTransport implements Transport {
      * Nodes with a lifeline to this one: an idle connection whose end tells them that this node has
      * stopped. Null if this transport is closed. Guarded by this.
      */
-    private @Nullable Set<MemoryTransport> holders = new HashSet<>();
+    private @Nullable Set<MemoryTransport> watchers = new HashSet<>();
 
     MemoryTransport(MemoryNetwork network, Address address, Executor loop, Counters counters) {
         this.network = network;
@@ -87,7 +87,7 @@ final class MemoryTransport implements Transport {
 
     @Override
     public void openLifeline(Address to, ByteBuffer packet) {
-        Optional<MemoryTransport> other = reachable(to).filter(held -> held.addHolder(this));
+        Optional<MemoryTransport> other = reachable(to).filter(target -> target.addWatcher(this));
         if (other.isPresent()) {
             counters.add(Count.LIFELINES_OPENED, 1);
             other.get().deliver(TransportKind.TCP, address, copy(packet));
@@ -98,7 +98,7 @@ final class MemoryTransport implements Transport {
 
     @Override
     public void closeLifeline(Address to) {
-        network.at(to).ifPresent(held -> held.removeHolder(this));
+        network.at(to).ifPresent(target -> target.removeWatcher(this));
     }
 
     @Override
@@ -109,22 +109,22 @@ final class MemoryTransport implements Transport {
         network.unbind(address);
         Set<MemoryTransport> told;
         synchronized (this) {
-            told = holders;
-            holders = null;
+            told = watchers;
+            watchers = null;
         }
         if (told == null) {
             return;
         }
         told.stream()
-                .filter(holder -> network.isOpen(address, holder.address))
+                .filter(watcher -> network.isOpen(address, watcher.address))
                 .forEach(this::tellBroken);
     }
 
-    private void tellBroken(MemoryTransport holder) {
-        holder.later(
+    private void tellBroken(MemoryTransport watcher) {
+        watcher.later(
                 () -> {
-                    holder.counters.add(Count.LIFELINES_BROKEN, 1);
-                    holder.take(
+                    watcher.counters.add(Count.LIFELINES_BROKEN, 1);
+                    watcher.take(
                             listener -> listener.tcpChanged(address, TcpOutcome.LIFELINE_BROKEN));
                 });
     }
@@ -133,16 +133,16 @@ final class MemoryTransport implements Transport {
      * Records that another node has opened a lifeline to this one, which is an idle connection that
      * reveals a crash. Returns false if this transport is closed.
      */
-    private synchronized boolean addHolder(MemoryTransport holder) {
-        if (holders != null) {
-            holders.add(holder);
+    private synchronized boolean addWatcher(MemoryTransport watcher) {
+        if (watchers != null) {
+            watchers.add(watcher);
         }
-        return holders != null;
+        return watchers != null;
     }
 
-    private synchronized void removeHolder(MemoryTransport holder) {
-        if (holders != null) {
-            holders.remove(holder);
+    private synchronized void removeWatcher(MemoryTransport watcher) {
+        if (watchers != null) {
+            watchers.remove(watcher);
         }
     }
 

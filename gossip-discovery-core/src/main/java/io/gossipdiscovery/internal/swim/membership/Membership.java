@@ -41,8 +41,9 @@ public final class Membership {
      *   <li>An address has at most one entry. Until that is forgotten, its generation, incarnation
      *       and status, compared in this order, never decrease.
      *   <li>No rumor changes this node's own entry directly. {@link #localMember} decides that.
-     *   <li>Each change goes through a method of the list, which keeps the view hash right and
-     *       records the change for the other parts of the protocol.
+     *   <li>Each change of id, incarnation, status or metadata goes through a method of the list,
+     *       which keeps the view hash right and records the change for the other parts of the
+     *       protocol.
      * </ul>
      */
     private final MemberList members;

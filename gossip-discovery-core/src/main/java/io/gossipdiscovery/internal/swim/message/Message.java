@@ -364,7 +364,7 @@ public sealed interface Message {
         }
     }
 
-    /** A request from one application to another, which replies with an {@link QueryResponse}. */
+    /** A query from one application to another, which replies with a {@link QueryResponse}. */
     record Query(long sequence, String name, byte[] payload) implements Message {
         public Query {
             Limits.checkMessage(name, payload);

@@ -156,10 +156,10 @@ public interface SwimListener {
     default void responseReceived(long sequence, NodeId member, byte @Nullable [] payload) {}
 
     /**
-     * Called when this node stops waiting for responses to a request that the application sent with
-     * {@code Messaging.query}. Either all recipients have responded, or the request has timed out.
+     * Called when this node stops waiting for responses to a query that the application sent with
+     * {@code Messaging.query}. Either all recipients have responded, or the query has timed out.
      *
-     * @param sequence the number that identifies the request
+     * @param sequence the number that identifies the query
      * @param missing the members that did not respond
      */
     default void queryEnded(long sequence, List<NodeId> missing) {}

@@ -188,6 +188,17 @@ final class ClusterDescriber {
         return services;
     }
 
+    /** Returns the {@link #services}, and also the given one if it is in another site. */
+    Map<String, List<InstanceDescriptor>> servicesWith(String name) {
+        Map<String, List<InstanceDescriptor>> services = services();
+        List<CatalogEntry> all = decisions.catalog.all(name);
+        if (!all.isEmpty() && all.get(0).site().isPresent()) {
+            decisions.include(name);
+            services.put(name, describe(name, all));
+        }
+        return services;
+    }
+
     /** Adds the crashed instances that only the history still knows, unless they were restarted. */
     private void addForgotten(
             List<TerminatedInstance> all, Set<NodeId> members, List<InstanceDescriptor> instances) {

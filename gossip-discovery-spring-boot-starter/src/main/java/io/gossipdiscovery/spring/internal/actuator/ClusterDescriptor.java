@@ -17,7 +17,7 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeMetadata;
-import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.EndDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.TerminationDescriptor;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -145,7 +145,7 @@ public record ClusterDescriptor(
             @Nullable InstanceState reason,
             @Nullable InstanceStatus override,
             @Nullable EjectionDescriptor ejection,
-            @Nullable EndDescriptor ended,
+            @Nullable TerminationDescriptor ended,
             @Nullable RegistrarDescriptor registrar) {
         static InstanceDescriptor of(TerminatedInstance dead) {
             Instance instance = dead.instance();
@@ -163,7 +163,7 @@ public record ClusterDescriptor(
                     null,
                     null,
                     null,
-                    EndDescriptor.of(dead),
+                    TerminationDescriptor.of(dead),
                     null);
         }
 

@@ -7,7 +7,7 @@ import io.gossipdiscovery.internal.report.TerminatedInstance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.EndDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.TerminationDescriptor;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -41,7 +41,7 @@ public record ExplanationDescriptor(
         @Nullable Instant lastReply,
         int confirmations,
         @Nullable CallDescriptor calls,
-        @Nullable EndDescriptor ended,
+        @Nullable TerminationDescriptor ended,
         List<StepDescriptor> steps)
         implements OperationResponseBody {
 
@@ -124,7 +124,7 @@ public record ExplanationDescriptor(
                 null,
                 0,
                 null,
-                EndDescriptor.of(ended),
+                TerminationDescriptor.of(ended),
                 isItsHistory ? steps : List.of());
     }
 }

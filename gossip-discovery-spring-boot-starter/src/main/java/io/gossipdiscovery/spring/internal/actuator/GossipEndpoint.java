@@ -193,7 +193,7 @@ public final class GossipEndpoint {
 
     private static Optional<ServiceDescriptor> explainService(
             ClusterDescriber cluster, String name) {
-        return new ServiceDescriber(cluster, cluster.services()).service(name);
+        return new ServiceDescriber(cluster, cluster.servicesWith(name)).service(name);
     }
 
     private ClusterDescriber describer(RunningNode running) {

@@ -41,7 +41,7 @@ import java.util.function.Predicate;
 final class RoutingDecisions {
 
     final Catalog catalog;
-    final Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
+    private final Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
     private final long nowNanos = System.nanoTime();
     private final ApplicationRouting routing;
     private final Router withoutFailover;
@@ -115,9 +115,13 @@ final class RoutingDecisions {
                             calls.filter(any -> seen.add(target))
                                     .map(it -> it.statistics().get(target))
                                     .orElse(null);
-                    decisions.put(
-                            new Key(entry.node(), entry.instance().key()),
-                            new Decision(entry, reason, ejection, statistics));
+                    Key key = new Key(entry.node(), entry.instance().key());
+                    if (statistics == null && decisions.containsKey(key)) {
+                        statistics =
+                                decisions.get(key)
+                                        .statistics; // of an import, from the calls that fail over
+                    }
+                    decisions.put(key, new Decision(entry, reason, ejection, statistics));
                 };
         selection.entries().forEach(entry -> add.accept(entry, null));
         selection.leftOut().forEach(add);

@@ -6,8 +6,8 @@ import io.gossipdiscovery.internal.common.SimilarNames;
 import io.gossipdiscovery.internal.report.TerminatedInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
-import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.EndDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.ServiceState;
+import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.TerminationDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.SitesDescriptor.FailoverDescriptor;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Found;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Tries;
@@ -55,11 +55,6 @@ final class ServiceDescriber {
 
     /** Describes the service with the given name, ignoring case. */
     Optional<ServiceDescriptor> service(String name) {
-        List<CatalogEntry> all = decisions.catalog.all(name);
-        if (!all.isEmpty() && all.get(0).site().isPresent()) {
-            decisions.include(name);
-            services.put(name, cluster.describe(name, all));
-        }
         return services.keySet().stream()
                 .filter(name::equalsIgnoreCase)
                 .findFirst()
@@ -85,7 +80,7 @@ final class ServiceDescriber {
                 state == ServiceState.CALLABLE || failover != null ? null : failingSince,
                 instances,
                 decisions.figures(it -> isListedUnder(name, it), it -> name),
-                ends.stream().limit(MAX_TERMINATED).map(EndDescriptor::of).toList(),
+                ends.stream().limit(MAX_TERMINATED).map(TerminationDescriptor::of).toList(),
                 state == ServiceState.UNKNOWN ? similarTo(name) : List.of(),
                 failover,
                 remote.isEmpty() ? null : cluster.describe(name, remote));

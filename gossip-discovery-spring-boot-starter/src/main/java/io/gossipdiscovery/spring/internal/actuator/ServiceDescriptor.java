@@ -34,7 +34,7 @@ public record ServiceDescriptor(
         @Nullable Instant failingSince,
         List<InstanceDescriptor> instances,
         List<FiguresDescriptor> calls,
-        List<EndDescriptor> ended,
+        List<TerminationDescriptor> ended,
         List<String> similar,
         @Nullable FailoverDescriptor failover,
         @Nullable List<InstanceDescriptor> remote)
@@ -80,15 +80,15 @@ public record ServiceDescriptor(
      * @param started when the process of that node started
      * @param evidence why the node was declared dead, or null
      */
-    public record EndDescriptor(
+    public record TerminationDescriptor(
             String name,
             String node,
             Instant started,
             Instant at,
             TerminatedInstance.Cause cause,
             @Nullable FailureEvidence evidence) {
-        static EndDescriptor of(TerminatedInstance ended) {
-            return new EndDescriptor(
+        static TerminationDescriptor of(TerminatedInstance ended) {
+            return new TerminationDescriptor(
                     ended.instance().name(),
                     ended.node().address().toString(),
                     ended.node().started(),

@@ -144,7 +144,7 @@ public record SitesDescriptor(
             Map<CatalogEntry, InstanceState> reasons =
                     failsOver ? selection.remoteLeftOut() : selection.leftOut();
             // Instances that are imported for failover get no calls until the service fails over.
-            // The Selection gives no reason for leaving them out, so report them as STANDBY.
+            // The selection gives no reason for leaving them out, so report them as STANDBY.
             InstanceState otherwise =
                     failsOver && selection.failover().isEmpty() ? InstanceState.STANDBY : null;
             for (CatalogEntry entry : all) {

@@ -50,7 +50,7 @@ public final class ServiceBalancer {
 
     private sealed interface Source {}
 
-    /** The catalog of this node. */
+    /** The catalog of this node. Selections are equal only if they are the same object. */
     private record Gossip(Selection selection) implements Source {}
 
     /** Another discovery client. The selection supplies the other sites for a failover. */

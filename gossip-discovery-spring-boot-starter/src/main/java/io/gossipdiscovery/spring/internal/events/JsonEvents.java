@@ -40,12 +40,12 @@ public final class JsonEvents implements GossipEvents {
     private final Set<Class<?>> readableTypes = ConcurrentHashMap.newKeySet();
 
     /**
-     * Creates the API through which this application exchanges events and requests with other
+     * Creates the API through which this application exchanges events and queries with other
      * applications.
      *
      * @param listeners Spring's publisher, which is given each received event
      * @param types the types of events that this application publishes and receives
-     * @param handlers the beans that respond to requests from other applications. They are not
+     * @param handlers the beans that respond to queries from other applications. They are not
      *     accessed until {@link #subscribe} is called, because they may depend on this object
      */
     public JsonEvents(
@@ -86,7 +86,7 @@ public final class JsonEvents implements GossipEvents {
                 .thenApply(responses -> read(responses, response));
     }
 
-    /** Starts passing events to Spring's listeners, and requests to {@link QueryHandler} beans. */
+    /** Starts passing events to Spring's listeners, and queries to {@link QueryHandler} beans. */
     public List<Subscription> subscribe(Messaging messaging) {
         EventQueue queue = messaging.newEventQueue("application-events");
         for (Class<?> type : types) {

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Offer;
+import io.gossipdiscovery.internal.balancer.CandidateSubset;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup.Scope;
@@ -56,7 +56,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
      * whether the call must stay in this site.
      */
     private record Attempt(Request<?> request, List<Target> tried, boolean staysInSite) {
-        Scope scope(Offer offer) {
+        Scope scope(CandidateSubset offer) {
             return new Scope(offer, staysInSite);
         }
     }
@@ -123,7 +123,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
         Mono<Void> update = updateWithoutRules;
         Mono<Optional<ServiceInstance>> picked =
                 update == null
-                        ? applyRules(attempt, Offer.PREFERRED)
+                        ? applyRules(attempt, CandidateSubset.PREFERRED)
                                 .flatMap(left -> pickOrWiden(attempt, left))
                         : update.then(Mono.fromSupplier(() -> pickOfAll(attempt)));
         return picked.map(
@@ -134,7 +134,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     }
 
     private Optional<ServiceInstance> pickOfAll(Attempt attempt) {
-        return pick(attempt, lookup.offer(attempt.scope(Offer.ALL)));
+        return pick(attempt, lookup.offer(attempt.scope(CandidateSubset.ALL)));
     }
 
     private Optional<ServiceInstance> pick(Attempt attempt, List<ServiceInstance> left) {
@@ -152,11 +152,11 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
         if (picked.isPresent()) {
             return Mono.just(picked);
         }
-        return ifWider(attempt, Offer.CONNECTABLE, Offer.PREFERRED)
+        return ifWider(attempt, CandidateSubset.CONNECTABLE, CandidateSubset.PREFERRED)
                 .filter(left -> !left.isEmpty())
                 .switchIfEmpty(
                         preferred.isEmpty()
-                                ? ifWider(attempt, Offer.ALL, Offer.CONNECTABLE)
+                                ? ifWider(attempt, CandidateSubset.ALL, CandidateSubset.CONNECTABLE)
                                 : Mono.empty())
                 .defaultIfEmpty(preferred)
                 .map(left -> pick(attempt, left));
@@ -170,14 +170,15 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
      * @param offer selects the instances for this run
      * @param previous selected the instances for the previous run
      */
-    private Mono<List<ServiceInstance>> ifWider(Attempt attempt, Offer offer, Offer previous) {
+    private Mono<List<ServiceInstance>> ifWider(
+            Attempt attempt, CandidateSubset offer, CandidateSubset previous) {
         return lookup.offer(attempt.scope(offer)).size()
                         > lookup.offer(attempt.scope(previous)).size()
                 ? applyRules(attempt, offer)
                 : Mono.empty();
     }
 
-    private Mono<List<ServiceInstance>> applyRules(Attempt attempt, Offer offer) {
+    private Mono<List<ServiceInstance>> applyRules(Attempt attempt, CandidateSubset offer) {
         return lookup.run(() -> rules.get(attempt.request), attempt.scope(offer))
                 .doOnNext(
                         result -> {

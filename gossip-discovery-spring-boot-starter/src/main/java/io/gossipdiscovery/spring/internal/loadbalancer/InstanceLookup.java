@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.internal.balancer.Offer;
+import io.gossipdiscovery.internal.balancer.CandidateSubset;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  *
  * <p>{@link GossipLoadBalancer} starts a {@linkplain #run run} of the chain. At its other end, the
  * chain asks a {@link BalancerDiscoveryClient} or a {@link BalancerReactiveDiscoveryClient}, which
- * updates the balancer and returns the instances of one {@link Offer}.
+ * updates the balancer and returns the instances of one {@link CandidateSubset}.
  *
  * <p>One run with all instances would not do, because a supplier may narrow the list to a single
  * instance, as sticky sessions do, and would then keep an ejected one. The first run therefore gets
@@ -56,7 +56,7 @@ public final class InstanceLookup {
     private final Set<Run> widerRuns = ConcurrentHashMap.newKeySet();
 
     /** Which instances the chain gets. */
-    record Scope(Offer offer, boolean staysInSite) {}
+    record Scope(CandidateSubset offer, boolean staysInSite) {}
 
     /**
      * The outcome of a run.
@@ -120,7 +120,7 @@ public final class InstanceLookup {
             public void subscribe(CoreSubscriber<? super Result> subscriber) {
                 Run run = new Run(scope);
                 current.set(run);
-                if (scope.offer != Offer.PREFERRED) {
+                if (scope.offer != CandidateSubset.PREFERRED) {
                     widerRuns.add(run);
                 }
                 try {
@@ -164,11 +164,11 @@ public final class InstanceLookup {
      * @param hasFailedOver tells whether the incoming request has come from another site
      */
     Scope widestScope(BooleanSupplier hasFailedOver) {
-        Offer offer =
+        CandidateSubset offer =
                 widerRuns.stream()
                         .map(it -> it.scope.offer)
                         .max(Comparator.naturalOrder())
-                        .orElse(Offer.PREFERRED);
+                        .orElse(CandidateSubset.PREFERRED);
         return new Scope(offer, hasOtherSites() && hasFailedOver.getAsBoolean());
     }
 

@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * A property below {@code gossip.discovery} that Spring Boot's binder does not bind to any
- * property. Its value is not stored, because it may be a secret.
+ * A name below {@code gossip.discovery} that Spring Boot's binder matches with no property. Its
+ * value is not stored, because it may be a secret.
  *
  * @param name the name as it was written
  * @param source the name of its property source

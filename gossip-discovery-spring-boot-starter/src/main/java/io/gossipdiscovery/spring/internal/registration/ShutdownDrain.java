@@ -161,7 +161,7 @@ public final class ShutdownDrain implements SmartLifecycle {
                         .orElse(DEFAULT_PHASE_TIMEOUT);
         if (limit.compareTo(phase) > 0) {
             log.warn(
-                    "{}.shutdown.drain is {} ms, but {} ends it after {} ms. Raise that property,"
+                    "{}.shutdown.drain is {} ms, but {} ends it after {} ms. Raise its value,"
                             + " or drain for a shorter time.",
                     GossipDiscoveryProperties.PREFIX,
                     limit.toMillis(),

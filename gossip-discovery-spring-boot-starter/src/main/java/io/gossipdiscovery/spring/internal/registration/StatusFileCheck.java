@@ -28,7 +28,7 @@ public final class StatusFileCheck extends StatusCheck {
     private static final String PROPERTY = PREFIX + ".registration.status-file";
 
     private static final String FIX =
-            "Write UP into the file for an instance that gets calls, and anything else for one out of service.";
+            "Write UP into the file for an instance that gets calls, and anything else for one that is out of service.";
 
     /** The number of bytes that are read. The rest of the file is ignored. */
     private static final int MAX_BYTES = 256;

@@ -8,7 +8,7 @@ import com.jayway.jsonpath.JsonPath;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.balancer.Offer;
+import io.gossipdiscovery.internal.balancer.CandidateSubset;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -292,7 +292,7 @@ class FallbackCallsTest {
                                             .noneMatch(CatalogEntry::isRegistered));
 
             assertThat(chosen(service)).isEqualTo("pod");
-            assertThat(balancer(caller).balancer().offer(Offer.ALL, System.nanoTime()))
+            assertThat(balancer(caller).balancer().offer(CandidateSubset.ALL, System.nanoTime()))
                     .noneMatch(balancer(caller)::isFallback);
 
             peer.stopServing();

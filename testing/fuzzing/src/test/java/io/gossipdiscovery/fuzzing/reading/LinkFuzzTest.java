@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.sites.internal.link.InstanceGroup;
-import io.gossipdiscovery.sites.internal.link.InstanceGroups;
+import io.gossipdiscovery.sites.internal.link.InstanceBatch;
+import io.gossipdiscovery.sites.internal.link.InstanceBatches;
 import io.gossipdiscovery.sites.internal.link.PollRequest;
 import io.gossipdiscovery.sites.internal.link.PollResponse;
 
@@ -23,12 +23,12 @@ class LinkFuzzTest {
     private static final Instance ORDERS =
             Instance.of("orders", "orders-1", "10.0.0.1", 80)
                     .withMetadata(Map.of("scheme", "grpc", "weight", "3"));
-    private static final InstanceGroups EXPORTED =
-            InstanceGroups.of(List.of(new InstanceGroups.Entry(ORDERS)));
+    private static final InstanceBatches EXPORTED =
+            InstanceBatches.of(List.of(new InstanceBatches.Entry(ORDERS)));
 
     static Stream<byte[]> samples() {
         List<String> names = List.of("orders", "stock");
-        InstanceGroups none = InstanceGroups.EMPTY;
+        InstanceBatches none = InstanceBatches.EMPTY;
         PollRequest poll =
                 new PollRequest("eu", "us", 1, 2, true, names, none.hash(), none.shortHashes());
         PollResponse answer =
@@ -57,9 +57,9 @@ class LinkFuzzTest {
                 .ifPresent(groups -> groups.all().forEach(LinkFuzzTest::survivesAnotherLink));
     }
 
-    private static void survivesAnotherLink(InstanceGroup group) {
+    private static void survivesAnotherLink(InstanceBatch group) {
         for (Instance instance : group.content().instances()) {
-            assertThat(InstanceGroups.of(List.of(new InstanceGroups.Entry(instance))).all())
+            assertThat(InstanceBatches.of(List.of(new InstanceBatches.Entry(instance))).all())
                     .flatMap(it -> it.content().instances())
                     .containsExactly(instance);
         }

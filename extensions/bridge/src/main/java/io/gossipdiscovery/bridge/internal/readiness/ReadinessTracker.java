@@ -32,7 +32,7 @@ public final class ReadinessTracker {
      * registrations. The query carries a hash of those registrations, and another bridge answers
      * YES if it is ready and has the same hash.
      */
-    private static final String QUESTION = "gossip.bridge.ready";
+    private static final String QUERY = "gossip.bridge.ready";
 
     private static final byte[] YES = {1};
     private static final byte[] NO = {0};
@@ -105,7 +105,7 @@ public final class ReadinessTracker {
     public Subscription compareWithOtherBridges() {
         askLater(MIN_WAIT_MILLIS);
         return node.messaging()
-                .respond(QUESTION, hash -> isReady() && Arrays.equals(hash, hash()) ? YES : NO);
+                .respond(QUERY, hash -> isReady() && Arrays.equals(hash, hash()) ? YES : NO);
     }
 
     private void askLater(long millis) {
@@ -122,7 +122,7 @@ public final class ReadinessTracker {
             try {
                 node.messaging()
                         .query(
-                                QUESTION,
+                                QUERY,
                                 hash(),
                                 member -> !member.id().equals(node.self()),
                                 (from, answer) -> answered(answer),

@@ -23,8 +23,8 @@ final class MemberClients {
     }
 
     /**
-     * Returns the instance that a Eureka client registers as a member. The two have the same id,
-     * the same host and port, or the same {@link #GOSSIP_ID}.
+     * Returns the instance that a Eureka client's own node has registered. The two have the same
+     * id, the same host and port, or the same {@link #GOSSIP_ID}.
      */
     Optional<Instance> memberInstanceOf(Instance client) {
         List<CatalogEntry> all = node.catalog().all(client.service());

@@ -33,7 +33,7 @@ import java.util.SortedSet;
         })
 final class ServicesCommand extends ClusterCommand {
     /** Maximum number of recently stopped instances that are listed for a service. */
-    private static final int MAX_ENDED = 5;
+    private static final int MAX_TERMINATED = 5;
 
     /**
      * The kinds of cluster problem that are printed with the list of services, because they mean
@@ -140,7 +140,9 @@ final class ServicesCommand extends ClusterCommand {
             }
             if (ClusterView.isDown(catalog, service)) {
                 for (TerminatedInstance it :
-                        recentlyTerminated.ofService(service).stream().limit(MAX_ENDED).toList()) {
+                        recentlyTerminated.ofService(service).stream()
+                                .limit(MAX_TERMINATED)
+                                .toList()) {
                     if (entries.stream()
                             .noneMatch(kept -> kept.instance().key().equals(it.instance().key()))) {
                         add(

@@ -214,7 +214,7 @@ final class FixedAddressService {
         instance =
                 instance.withStatus(
                         healthFailure.isEmpty() ? InstanceStatus.UP : InstanceStatus.DOWN);
-        // Register the instance, unless another node already has registered it with different
+        // Register the instance, unless another node has already registered it with different
         // attributes. The two nodes would otherwise keep overwriting each other's registration.
         if (isExternal() || listed().filter(it -> it.isRegistered() && !isEqual(it)).isEmpty()) {
             node.externalInstances().register(instance, state);

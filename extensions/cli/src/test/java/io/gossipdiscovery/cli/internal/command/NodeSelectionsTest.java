@@ -74,7 +74,7 @@ class NodeSelectionsTest {
             cluster.kill(agent);
 
             assertThat(cluster.run("services", "db").out())
-                    .containsPattern("db-1 .* unconfirmed .* yes, but it is unconfirmed");
+                    .containsPattern("db-1 .* unconfirmed .* yes, but no live node registers it");
         }
     }
 

@@ -10,7 +10,7 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.sites.internal.link.Ingress;
-import io.gossipdiscovery.sites.internal.link.InstanceGroups;
+import io.gossipdiscovery.sites.internal.link.InstanceBatches;
 import io.gossipdiscovery.sites.internal.link.SharedMetadata;
 import io.gossipdiscovery.sites.internal.link.SiteSettings;
 import io.gossipdiscovery.sites.internal.link.SiteSettings.LinkSettings;
@@ -52,18 +52,18 @@ final class ExportedServices {
      *     not counted
      */
     record Export(
-            InstanceGroups groups,
+            InstanceBatches groups,
             List<String> notExported,
             List<String> tooLarge,
             List<String> services,
             int callable) {}
 
-    private record Service(Selection selection, List<InstanceGroups.Entry> entries, int bytes) {}
+    private record Service(Selection selection, List<InstanceBatches.Entry> entries, int bytes) {}
 
     private record Cached(
             Catalog catalog,
             List<Selection> selections,
-            InstanceGroups groups,
+            InstanceBatches groups,
             List<String> tooLarge) {}
 
     ExportedServices(SiteSettings settings, int weight) {
@@ -113,7 +113,7 @@ final class ExportedServices {
     }
 
     private Cached build(Catalog catalog, List<String> names, List<Selection> selections) {
-        List<InstanceGroups.Entry> entries = new ArrayList<>();
+        List<InstanceBatches.Entry> entries = new ArrayList<>();
         List<String> tooLarge = new ArrayList<>();
         List<Map.Entry<String, Service>> bySize = new ArrayList<>();
         int bytes = 0;
@@ -130,33 +130,33 @@ final class ExportedServices {
         bySize.sort(Comparator.comparingDouble(it -> partOfLink(it.getValue())));
         for (Map.Entry<String, Service> named : bySize) {
             Service service = named.getValue();
-            if (entries.size() + service.entries.size() > InstanceGroups.MAX_INSTANCES
-                    || bytes + service.bytes > InstanceGroups.MAX_BYTES) {
+            if (entries.size() + service.entries.size() > InstanceBatches.MAX_INSTANCES
+                    || bytes + service.bytes > InstanceBatches.MAX_BYTES) {
                 tooLarge.add(named.getKey());
             } else {
                 entries.addAll(service.entries);
                 bytes += service.bytes;
             }
         }
-        return new Cached(catalog, selections, InstanceGroups.of(entries), tooLarge);
+        return new Cached(catalog, selections, InstanceBatches.of(entries), tooLarge);
     }
 
     private static double partOfLink(Service service) {
         return Math.max(
-                (double) service.entries.size() / InstanceGroups.MAX_INSTANCES,
-                (double) service.bytes / InstanceGroups.MAX_BYTES);
+                (double) service.entries.size() / InstanceBatches.MAX_INSTANCES,
+                (double) service.bytes / InstanceBatches.MAX_BYTES);
     }
 
     private Service encode(Selection selection) {
         InstanceStatus status =
                 selection.isLastResort() ? InstanceStatus.DRAINING : InstanceStatus.UP;
-        List<InstanceGroups.Entry> entries =
+        List<InstanceBatches.Entry> entries =
                 instances(selection.entries())
                         .sorted(Comparator.comparing(Instance::id))
-                        .map(it -> new InstanceGroups.Entry(withWeight(it).withStatus(status)))
+                        .map(it -> new InstanceBatches.Entry(withWeight(it).withStatus(status)))
                         .toList();
         return new Service(
-                selection, entries, entries.stream().mapToInt(InstanceGroups.Entry::size).sum());
+                selection, entries, entries.stream().mapToInt(InstanceBatches.Entry::size).sum());
     }
 
     /**

@@ -7,7 +7,7 @@ import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.Subscription;
-import io.gossipdiscovery.sites.internal.link.InstanceGroups;
+import io.gossipdiscovery.sites.internal.link.InstanceBatches;
 import io.gossipdiscovery.sites.internal.link.LinkCipher;
 import io.gossipdiscovery.sites.internal.link.LinkContext;
 import io.gossipdiscovery.sites.internal.link.LinkCounters.Count;
@@ -204,8 +204,8 @@ public final class Exporter implements RequestHandler {
         checkReady(open.sinceNanos);
         OptionalLong period = OptionalLong.of(readiness.period());
         if (readiness.isNew(open.sinceNanos) && !session.agreedIn.equals(period)) {
-            InstanceGroups.Hash hash = open.poll.hash();
-            if (!hash.equals(InstanceGroups.EMPTY.hash())
+            InstanceBatches.Hash hash = open.poll.hash();
+            if (!hash.equals(InstanceBatches.EMPTY.hash())
                     && !hash.equals(export(open).groups().hash())) {
                 throw PollFailure.NOT_READY.refusal();
             }

@@ -5,8 +5,8 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.SiteLink;
-import io.gossipdiscovery.sites.internal.link.InstanceGroup;
-import io.gossipdiscovery.sites.internal.link.InstanceGroups;
+import io.gossipdiscovery.sites.internal.link.InstanceBatch;
+import io.gossipdiscovery.sites.internal.link.InstanceBatches;
 import io.gossipdiscovery.sites.internal.link.SharedMetadata;
 import io.gossipdiscovery.sites.internal.link.SiteSettings.LinkSettings;
 
@@ -27,7 +27,7 @@ final class ImportValidator {
     private final LinkSettings link;
     private final Address node;
     private final List<String> wanted;
-    private Map<InstanceGroup, Checked> checked = new IdentityHashMap<>();
+    private Map<InstanceBatch, Checked> checked = new IdentityHashMap<>();
 
     /**
      * The outcome of a validation.
@@ -57,14 +57,14 @@ final class ImportValidator {
      * Validates all received instances. Only the groups that have changed since the last call are
      * decoded again.
      */
-    Result check(InstanceGroups groups, Set<String> localAddresses) {
-        Map<InstanceGroup, Checked> earlier = checked;
+    Result check(InstanceBatches groups, Set<String> localAddresses) {
+        Map<InstanceBatch, Checked> earlier = checked;
         checked = new IdentityHashMap<>();
         Map<String, Map<String, Instance>> byId = new LinkedHashMap<>();
         wanted.forEach(it -> byId.put(it, new TreeMap<>()));
         Set<String> forbidden = new TreeSet<>();
         Set<String> taken = new TreeSet<>();
-        for (InstanceGroup group : groups.all()) {
+        for (InstanceBatch group : groups.all()) {
             Checked known = earlier.get(group);
             known = known == null ? read(group) : known;
             checked.put(group, known);
@@ -102,8 +102,8 @@ final class ImportValidator {
         return problems;
     }
 
-    private Checked read(InstanceGroup group) {
-        InstanceGroup.Content content = group.content();
+    private Checked read(InstanceBatch group) {
+        InstanceBatch.Content content = group.content();
         List<Import> imports = new ArrayList<>();
         for (Instance sent : content.instances()) {
             String service = sent.key().service();

@@ -4,7 +4,7 @@ import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.SiteLink.State;
-import io.gossipdiscovery.sites.internal.link.InstanceGroups;
+import io.gossipdiscovery.sites.internal.link.InstanceBatches;
 import io.gossipdiscovery.sites.internal.link.LinkContext;
 import io.gossipdiscovery.sites.internal.link.LinkKeys;
 import io.gossipdiscovery.sites.internal.link.PollFailure;
@@ -121,7 +121,7 @@ public final class Link {
         private int changes;
 
         @Override
-        public Duration answered(PollResponse answer, InstanceGroups groups, Duration roundTrip) {
+        public Duration answered(PollResponse answer, InstanceBatches groups, Duration roundTrip) {
             LinkState current = state;
             changes = MAX_PAUSED_CHANGES;
             if (current != null) {

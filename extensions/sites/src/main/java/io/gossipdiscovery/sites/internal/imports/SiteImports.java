@@ -7,7 +7,7 @@ import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ServiceName;
-import io.gossipdiscovery.sites.internal.link.InstanceGroups;
+import io.gossipdiscovery.sites.internal.link.InstanceBatches;
 import io.gossipdiscovery.sites.internal.link.LinkContext;
 import io.gossipdiscovery.sites.internal.link.LinkCounters.Count;
 import io.gossipdiscovery.sites.internal.link.PollResponse;
@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Registers the instances received from one remote site to the local cluster, and keeps them up to
- * date. Used on the event loop.
+ * Registers the instances received from one remote site with the local cluster, and keeps them up
+ * to date. Used on the event loop.
  */
 final class SiteImports {
     private final LinkContext context;
@@ -52,7 +52,7 @@ final class SiteImports {
 
     // The next four fields remember the inputs of the last update, so that the work can be skipped
     // if none of them has changed.
-    private @Nullable InstanceGroups groups;
+    private @Nullable InstanceBatches groups;
     private Set<String> addresses = Set.of();
     private @Nullable Catalog catalog;
     private List<Member> members = List.of();
@@ -82,7 +82,7 @@ final class SiteImports {
      * @param isFirst whether the link has just connected or reconnected, in which case unchanged
      *     instances are registered too
      */
-    int apply(PollResponse answer, InstanceGroups next, boolean isFirst, long nowNanos) {
+    int apply(PollResponse answer, InstanceBatches next, boolean isFirst, long nowNanos) {
         Set<String> local = localAddresses.all();
         boolean isChanged = isFirst || next != groups || local != addresses;
         int changes = 0;

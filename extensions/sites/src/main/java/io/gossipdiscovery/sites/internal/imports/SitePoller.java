@@ -2,7 +2,7 @@ package io.gossipdiscovery.sites.internal.imports;
 
 import io.gossipdiscovery.bridge.internal.runtime.DnsCache;
 import io.gossipdiscovery.model.Subscription;
-import io.gossipdiscovery.sites.internal.link.InstanceGroups;
+import io.gossipdiscovery.sites.internal.link.InstanceBatches;
 import io.gossipdiscovery.sites.internal.link.LinkCipher;
 import io.gossipdiscovery.sites.internal.link.LinkContext;
 import io.gossipdiscovery.sites.internal.link.LinkCounters.Count;
@@ -89,7 +89,7 @@ final class SitePoller {
          * Called with a valid response and the site's complete, updated instances. Returns the time
          * to wait before the next poll.
          */
-        Duration answered(PollResponse answer, InstanceGroups groups, Duration roundTrip);
+        Duration answered(PollResponse answer, InstanceBatches groups, Duration roundTrip);
 
         void failed(PollFailure failure);
     }
@@ -109,7 +109,7 @@ final class SitePoller {
      */
     private final Map<Target, Long> triedMillis = new HashMap<>();
 
-    private InstanceGroups groups = InstanceGroups.EMPTY;
+    private InstanceBatches groups = InstanceBatches.EMPTY;
     private long number;
     private long answeredNumber;
     private long roundTripMillis;
@@ -271,10 +271,10 @@ final class SitePoller {
     private final class Attempt implements LinkNetwork.Listener {
         private final Connection connection;
         private final PollRequest poll;
-        private final InstanceGroups base;
+        private final InstanceBatches base;
         private final long startMillis = nowMillis();
 
-        Attempt(Connection connection, PollRequest poll, InstanceGroups base) {
+        Attempt(Connection connection, PollRequest poll, InstanceBatches base) {
             this.connection = connection;
             this.poll = poll;
             this.base = base;

@@ -12,11 +12,11 @@ import java.util.List;
  * and hashes the original bytes rather than the decoded instances. Both sites thus compute the same
  * hash, even if the receiver skips an unknown field or rejects an instance. Immutable.
  */
-public final class InstanceGroup {
-    static final InstanceGroup EMPTY = new InstanceGroup(new byte[0]);
+public final class InstanceBatch {
+    static final InstanceBatch EMPTY = new InstanceBatch(new byte[0]);
 
     private final byte[] bytes;
-    private final InstanceGroups.Hash hash;
+    private final InstanceBatches.Hash hash;
 
     /**
      * The decoded instances of a group.
@@ -25,16 +25,16 @@ public final class InstanceGroup {
      */
     public record Content(List<Instance> instances, int invalid) {}
 
-    InstanceGroup(byte[] bytes) {
+    InstanceBatch(byte[] bytes) {
         this.bytes = bytes;
-        hash = InstanceGroups.Hash.of(bytes);
+        hash = InstanceBatches.Hash.of(bytes);
     }
 
     /** Reads the instances. Never throws. */
     public Content content() {
         List<String> problems = new ArrayList<>();
         List<Instance> instances =
-                InstanceCodec.decodeAll(bytes, InstanceGroups.MAX_INSTANCES, problems::add);
+                InstanceCodec.decodeAll(bytes, InstanceBatches.MAX_INSTANCES, problems::add);
         return new Content(instances, problems.size());
     }
 
@@ -42,7 +42,7 @@ public final class InstanceGroup {
         return bytes.length;
     }
 
-    InstanceGroups.Hash hash() {
+    InstanceBatches.Hash hash() {
         return hash;
     }
 
@@ -54,7 +54,7 @@ public final class InstanceGroup {
         out.number(bytes.length, 4).bytes(bytes);
     }
 
-    static InstanceGroup read(ByteBuffer in) {
-        return new InstanceGroup(MessageFields.bytes(in, in.getInt()));
+    static InstanceBatch read(ByteBuffer in) {
+        return new InstanceBatch(MessageFields.bytes(in, in.getInt()));
     }
 }

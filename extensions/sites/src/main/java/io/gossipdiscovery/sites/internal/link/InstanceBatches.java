@@ -20,7 +20,7 @@ import java.util.zip.CRC32;
  * groups need to be sent. The sites compare a short hash of each group to find the changes, and a
  * long hash of all groups to verify the result. Immutable.
  */
-public final class InstanceGroups {
+public final class InstanceBatches {
     public static final int COUNT = 64;
 
     /**
@@ -35,10 +35,10 @@ public final class InstanceGroups {
      */
     public static final int MAX_INSTANCES = 2048;
 
-    public static final InstanceGroups EMPTY =
-            new InstanceGroups(Collections.nCopies(COUNT, InstanceGroup.EMPTY));
+    public static final InstanceBatches EMPTY =
+            new InstanceBatches(Collections.nCopies(COUNT, InstanceBatch.EMPTY));
 
-    private final List<InstanceGroup> groups;
+    private final List<InstanceBatch> groups;
     private final Hash hash;
 
     /** The first 16 bytes of a SHA-256 hash. */
@@ -77,7 +77,7 @@ public final class InstanceGroups {
         }
     }
 
-    private InstanceGroups(List<InstanceGroup> groups) {
+    private InstanceBatches(List<InstanceBatch> groups) {
         this.groups = groups;
         MessageFields hashes = new MessageFields();
         groups.forEach(it -> it.hash().write(hashes));
@@ -89,11 +89,11 @@ public final class InstanceGroups {
      * number. The hash of a group depends on the order of its instances. All nodes that export a
      * site's instances must therefore pass the entries in the same order.
      */
-    public static InstanceGroups of(List<Entry> entries) {
+    public static InstanceBatches of(List<Entry> entries) {
         List<MessageFields> groups = Stream.generate(MessageFields::new).limit(COUNT).toList();
         entries.forEach(it -> groups.get(it.group).bytes(it.bytes));
-        return new InstanceGroups(
-                groups.stream().map(it -> new InstanceGroup(it.toBytes())).toList());
+        return new InstanceBatches(
+                groups.stream().map(it -> new InstanceBatch(it.toBytes())).toList());
     }
 
     /**
@@ -101,14 +101,14 @@ public final class InstanceGroups {
      *
      * @throws IllegalArgumentException if the total size would exceed {@link #MAX_BYTES}
      */
-    public InstanceGroups with(Map<Integer, InstanceGroup> changed) {
+    public InstanceBatches with(Map<Integer, InstanceBatch> changed) {
         if (changed.isEmpty()) {
             return this;
         }
-        List<InstanceGroup> next = new ArrayList<>(groups);
+        List<InstanceBatch> next = new ArrayList<>(groups);
         changed.forEach(next::set);
-        MessageFields.check(next.stream().mapToLong(InstanceGroup::size).sum() <= MAX_BYTES);
-        return new InstanceGroups(List.copyOf(next));
+        MessageFields.check(next.stream().mapToLong(InstanceBatch::size).sum() <= MAX_BYTES);
+        return new InstanceBatches(List.copyOf(next));
     }
 
     /**
@@ -116,8 +116,8 @@ public final class InstanceGroups {
      * the groups whose hashes differ from those in its request. If all group hashes match but the
      * overall hash does not, the change cannot be located, so all groups are returned.
      */
-    public Map<Integer, InstanceGroup> missingIn(PollRequest poll) {
-        Map<Integer, InstanceGroup> missing = new TreeMap<>();
+    public Map<Integer, InstanceBatch> missingIn(PollRequest poll) {
+        Map<Integer, InstanceBatch> missing = new TreeMap<>();
         if (!hash.equals(poll.hash())) {
             boolean isHidden = shortHashes().equals(poll.groupHashes());
             for (int i = 0; i < COUNT; i++) {
@@ -129,7 +129,7 @@ public final class InstanceGroups {
         return missing;
     }
 
-    public List<InstanceGroup> all() {
+    public List<InstanceBatch> all() {
         return groups;
     }
 
@@ -138,6 +138,6 @@ public final class InstanceGroups {
     }
 
     public List<Integer> shortHashes() {
-        return groups.stream().map(InstanceGroup::shortHash).toList();
+        return groups.stream().map(InstanceBatch::shortHash).toList();
     }
 }

@@ -12,9 +12,9 @@ import java.util.List;
  * @param number a sequence number within the session
  * @param mayWait whether the receiver may delay its response until something changes
  * @param services the wanted service names in lower case, the most important first
- * @param hash the {@linkplain InstanceGroups#hash hash} of all instances that the sender has
+ * @param hash the {@linkplain InstanceBatches#hash hash} of all instances that the sender has
  *     received
- * @param groupHashes a short hash of each {@link InstanceGroup}
+ * @param groupHashes a short hash of each {@link InstanceBatch}
  */
 public record PollRequest(
         String importer,
@@ -23,7 +23,7 @@ public record PollRequest(
         long number,
         boolean mayWait,
         List<String> services,
-        InstanceGroups.Hash hash,
+        InstanceBatches.Hash hash,
         List<Integer> groupHashes) {
 
     /**
@@ -63,9 +63,9 @@ public record PollRequest(
                                     in.getLong(),
                                     in.get() != 0,
                                     MessageFields.texts(in, MAX_SERVICES),
-                                    InstanceGroups.Hash.read(in),
+                                    InstanceBatches.Hash.read(in),
                                     hashes);
-                    while (hashes.size() < InstanceGroups.COUNT) {
+                    while (hashes.size() < InstanceBatches.COUNT) {
                         hashes.add(in.getInt());
                     }
                     return poll;

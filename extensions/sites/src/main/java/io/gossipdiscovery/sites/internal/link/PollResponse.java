@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /**
  * The response to a {@link PollRequest}, whose session and sequence number it repeats. The exported
- * instances are divided into {@linkplain InstanceGroups groups}, and only the groups that have
+ * instances are divided into {@linkplain InstanceBatches groups}, and only the groups that have
  * changed are sent.
  *
  * @param waitedMillis how long the responding node waited for a change
@@ -29,14 +29,14 @@ public record PollResponse(
         boolean isInMinority,
         List<String> notExported,
         List<String> tooLarge,
-        InstanceGroups.Hash hash,
-        Map<Integer, InstanceGroup> groups) {
+        InstanceBatches.Hash hash,
+        Map<Integer, InstanceBatch> groups) {
 
     /**
      * Maximum size in bytes of an encrypted response. The polling node closes the connection if a
      * response is larger.
      */
-    public static final int MAX_BYTES = InstanceGroups.MAX_BYTES + 64 * 1024;
+    public static final int MAX_BYTES = InstanceBatches.MAX_BYTES + 64 * 1024;
 
     public byte[] write() {
         MessageFields out = new MessageFields().number(session, 8).number(number, 8);
@@ -64,17 +64,17 @@ public record PollResponse(
                                 in.get() != 0,
                                 MessageFields.texts(in, PollRequest.MAX_SERVICES),
                                 MessageFields.texts(in, PollRequest.MAX_SERVICES),
-                                InstanceGroups.Hash.read(in),
+                                InstanceBatches.Hash.read(in),
                                 readGroups(in)));
     }
 
-    private static Map<Integer, InstanceGroup> readGroups(ByteBuffer in) {
-        Map<Integer, InstanceGroup> groups = new TreeMap<>();
+    private static Map<Integer, InstanceBatch> readGroups(ByteBuffer in) {
+        Map<Integer, InstanceBatch> groups = new TreeMap<>();
         for (int left = Byte.toUnsignedInt(in.get()); left > 0; left--) {
             int index = Byte.toUnsignedInt(in.get());
             MessageFields.check(
-                    index < InstanceGroups.COUNT
-                            && groups.put(index, InstanceGroup.read(in)) == null);
+                    index < InstanceBatches.COUNT
+                            && groups.put(index, InstanceBatch.read(in)) == null);
         }
         return groups;
     }

@@ -22,7 +22,7 @@ import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.sites.internal.link.InstanceGroups;
+import io.gossipdiscovery.sites.internal.link.InstanceBatches;
 import io.gossipdiscovery.sites.internal.link.SiteSettings.LinkSettings;
 
 import org.junit.jupiter.params.ParameterizedTest;
@@ -142,7 +142,7 @@ class EntrancesTest {
         ImportValidator.Result imported =
                 new ImportValidator(link, node.self().address())
                         .check(
-                                InstanceGroups.of(List.of(new InstanceGroups.Entry(instance))),
+                                InstanceBatches.of(List.of(new InstanceBatches.Entry(instance))),
                                 Set.of());
         assertThat(imported.services().get("orders"))
                 .as("link %s", host)

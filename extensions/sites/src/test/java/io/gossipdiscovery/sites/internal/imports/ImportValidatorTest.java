@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.sites.internal.link.InstanceGroups;
+import io.gossipdiscovery.sites.internal.link.InstanceBatches;
 import io.gossipdiscovery.sites.internal.link.SiteSettings.LinkSettings;
 
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ class ImportValidatorTest {
                         "us", Path.of("key"), List.of(), List.of(), List.of("orders"), List.of());
         return new ImportValidator(link, Address.parse("10.0.0.2:7946"))
                 .check(
-                        InstanceGroups.of(List.of(new InstanceGroups.Entry(sent))),
+                        InstanceBatches.of(List.of(new InstanceBatches.Entry(sent))),
                         Set.copyOf(LocalAddresses.of(LOCAL)));
     }
 

@@ -41,13 +41,14 @@ class RecordedLinkTest {
                     12,
                     true,
                     List.of("orders", "stock", "reports"),
-                    InstanceGroups.EMPTY.hash(),
-                    InstanceGroups.EMPTY.shortHashes());
+                    InstanceBatches.EMPTY.hash(),
+                    InstanceBatches.EMPTY.shortHashes());
 
     static List<Path> recordings() throws IOException {
         String version = System.getProperty("wire.record");
         if (version != null) {
-            InstanceGroups groups = InstanceGroups.of(List.of(new InstanceGroups.Entry(EXPORTED)));
+            InstanceBatches groups =
+                    InstanceBatches.of(List.of(new InstanceBatches.Entry(EXPORTED)));
             PollResponse answer =
                     new PollResponse(
                             11,
@@ -79,7 +80,7 @@ class RecordedLinkTest {
         PollRequest poll = PollRequest.read(POLLS.decrypt(messages.get(0)));
         PollResponse answer = PollResponse.read(ANSWERS.decrypt(messages.get(1)));
 
-        InstanceGroups imported = InstanceGroups.EMPTY.with(answer.groups());
+        InstanceBatches imported = InstanceBatches.EMPTY.with(answer.groups());
         assertThat(poll).isEqualTo(POLL);
         assertThat(answer)
                 .isEqualTo(

@@ -59,7 +59,7 @@ export type Encryption =
     | 'OFF'
     | 'UNPROTECTED';
 
-export interface EndDescriptor {
+export interface TerminationDescriptor {
     name: string;
     node: string;
     started: Instant;
@@ -93,7 +93,7 @@ export interface ExplanationDescriptor {
     lastReply?: Instant;
     confirmations: number;
     calls?: CallDescriptor;
-    ended?: EndDescriptor;
+    ended?: TerminationDescriptor;
     steps: StepDescriptor[];
 }
 
@@ -179,7 +179,7 @@ export interface InstanceDescriptor {
     reason?: InstanceState;
     override?: InstanceStatus;
     ejection?: EjectionDescriptor;
-    ended?: EndDescriptor;
+    ended?: TerminationDescriptor;
     registrar?: RegistrarDescriptor;
 }
 
@@ -317,7 +317,7 @@ export interface ServiceDescriptor {
     failingSince?: Instant;
     instances: InstanceDescriptor[];
     calls: FiguresDescriptor[];
-    ended: EndDescriptor[];
+    ended: TerminationDescriptor[];
     similar: string[];
     failover?: FailoverDescriptor;
     remote?: InstanceDescriptor[];

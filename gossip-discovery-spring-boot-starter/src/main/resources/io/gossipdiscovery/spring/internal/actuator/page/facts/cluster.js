@@ -3,7 +3,7 @@
 import { STATES } from './states.js';
 import { SECOND, toTime } from './text.js';
 
-/** @import { EndDescriptor, InstanceDescriptor, MemberDescriptor } from '../endpoint.js' */
+/** @import { TerminationDescriptor, InstanceDescriptor, MemberDescriptor } from '../endpoint.js' */
 /** @import { Cluster, Instance, Member, Report, Row, ShownState } from '../types.js' */
 
 /** The services of a new member may not have arrived yet. If none arrive within this time, it has none. */
@@ -85,7 +85,7 @@ function readMember(member) {
 /**
  * Returns the member of a dead instance that is no longer in the list, because another process has its address.
  *
- * @param {EndDescriptor} ended
+ * @param {TerminationDescriptor} ended
  * @returns {Member}
  */
 function formerMember({ name, node, started, at, cause, evidence }) {

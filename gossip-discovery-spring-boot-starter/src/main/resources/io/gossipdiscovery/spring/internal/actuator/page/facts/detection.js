@@ -24,7 +24,7 @@ export function findPhases(it, steps, now) {
     if (!suspected || !['DEAD', 'SUSPECT', 'FROZEN', 'UNREACHABLE'].includes(it.state)) {
         return [];
     }
-    const phases = [{ name: 'suspect, not called', color: 'warning', millis: (died?.at ?? now) - suspected.at }];
+    const phases = [{ name: 'suspect, not called', color: 'caution', millis: (died?.at ?? now) - suspected.at }];
     if (probe && probe.at <= suspected.at) {
         phases.unshift({ name: 'no reply', color: 'no-reply', millis: suspected.at - probe.at + probe.millis });
     }
@@ -109,7 +109,7 @@ function describeStep(step, self, suspected, names) {
         case 'SUSPECTED': {
             const others = step.by.filter(name => name !== self);
             return [
-                step.isFirstSuspicion && { at, color: 'warning', text: '*Suspect.* Callers prefer other instances unless it refutes this.' },
+                step.isFirstSuspicion && { at, color: 'caution', text: '*Suspect.* Callers prefer other instances unless it refutes this.' },
                 others.length > 0 && { at, text: `${names(others)} got ${whatTheyGot(step.evidence)}.` },
             ].filter(line => line !== false);
         }

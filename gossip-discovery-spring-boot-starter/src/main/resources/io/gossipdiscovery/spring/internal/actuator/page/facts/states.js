@@ -144,7 +144,7 @@ function stateReasonText(instances, now) {
         case 'OVERDUE':
             return 'The bridge gets no heartbeats.';
         case 'UNCONFIRMED':
-            return `The member that registered ${isOne ? 'it' : 'them'} has gone.`;
+            return `No live member registers ${isOne ? 'it' : 'them'} any more.`;
         case 'SITE_DISCONNECTED':
             return 'No link to the site works.';
         case 'UNREACHABLE':
