@@ -96,6 +96,7 @@ jobs:
   platform:
     name: ${{ matrix.suite }}
     needs: list
+    if: needs.list.outputs.platforms != '[]'
     strategy:
       fail-fast: false
       matrix:

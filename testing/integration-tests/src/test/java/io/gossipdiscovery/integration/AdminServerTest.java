@@ -19,6 +19,7 @@ import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -44,6 +45,7 @@ import java.util.stream.Stream;
 
 /** A real Spring Boot Admin without any setting of its own. It has Eureka's client, too. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
 class AdminServerTest {
     private static final String ONLY_EUREKA = "gossip.discovery.enabled=false";
 
