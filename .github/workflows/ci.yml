@@ -166,7 +166,7 @@ jobs:
             **/failsafe-reports
             sample-app/target/logs
 
-  # The one check that main requires. It fails unless all suites have passed.
+  # The one check that main requires. It fails unless all suites have passed. Only the release checks have platform suites.
   passed:
     needs: [suite, platform, readme]
     if: always()
@@ -174,4 +174,4 @@ jobs:
     steps:
       - env:
           RESULTS: ${{ needs.suite.result }} ${{ needs.platform.result }} ${{ needs.readme.result }}
-        run: test "$RESULTS" = "success success success"
+        run: test "$RESULTS" = "success success success" || test "$RESULTS" = "success skipped success"
