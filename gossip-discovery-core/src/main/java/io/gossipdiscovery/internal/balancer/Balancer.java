@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
@@ -139,10 +141,10 @@ public final class Balancer<T> {
         boolean isEarly = failure == null && record.group.isEarly(nowNanos - call.startNanos);
         Outcome outcome = isEarly && reported == Outcome.TIMEOUT ? Outcome.ABANDONED : reported;
         if (outcome != Outcome.ABANDONED) {
-            recentCalls.add(outcome.isFault(), nowNanos);
+            recentCalls.add(outcome.isFault(), nowNanos - call.startNanos, nowNanos);
         } else if (record.group.isHanging(nowNanos - call.startNanos)) {
             // A cancelled call counts as a failure only if it had already waited far too long.
-            recentCalls.add(true, nowNanos);
+            recentCalls.add(true, nowNanos - call.startNanos, nowNanos);
         }
         if (!record.isGone) {
             boolean wasOutlier = record.detector.isOutlier();
@@ -162,7 +164,7 @@ public final class Balancer<T> {
      * itself, because an application may pick without making a call.
      */
     public void foundNoInstance(long nowNanos) {
-        recentCalls.add(true, nowNanos);
+        recentCalls.add(true, 0, nowNanos);
     }
 
     /**
@@ -218,6 +220,20 @@ public final class Balancer<T> {
         TrackedInstance record = instances.listed.get(target);
         Long succeededNanos = record == null ? null : record.succeededNanos;
         return succeededNanos != null && succeededNanos - nanos >= 0;
+    }
+
+    /**
+     * Returns what is wrong with which instance. This method does not wait for a concurrent pick.
+     *
+     * @param areCallsFailing whether calls to the service as a whole fail. Otherwise, the latest
+     *     calls to one instance may be few or old
+     */
+    public Map<Target, InstanceFault> faults(boolean areCallsFailing) {
+        Map<Target, InstanceFault> faults = new HashMap<>();
+        instances.listed.forEach(
+                (target, it) ->
+                        it.fault(areCallsFailing).ifPresent(fault -> faults.put(target, fault)));
+        return faults;
     }
 
     /** Removes the events that are worth logging, and passes them on, oldest first. */

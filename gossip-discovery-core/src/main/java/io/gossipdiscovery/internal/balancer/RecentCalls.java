@@ -2,8 +2,10 @@ package io.gossipdiscovery.internal.balancer;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -15,6 +17,9 @@ import java.util.concurrent.TimeUnit;
  * the last half minute. Thread-safe.
  */
 public final class RecentCalls {
+
+    /** The time that a {@link Summary} covers. */
+    public static final Duration SUMMARY_TIME = Duration.ofSeconds(30);
 
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -62,13 +67,24 @@ public final class RecentCalls {
         final long startNanos;
         long calls;
         long failures;
+        long timedCalls;
+        long durationNanos;
 
         Second(long startNanos) {
             this.startNanos = startNanos;
         }
     }
 
-    synchronized void add(boolean hasFailed, long nowNanos) {
+    /**
+     * The calls that have ended in the last {@link #SUMMARY_TIME}.
+     *
+     * @param averageMillis zero if no call had a duration
+     * @param idleMillis the time since the latest call, however long ago that was
+     */
+    public record Summary(int calls, int failures, long averageMillis, long idleMillis) {}
+
+    /** Adds a call. Its duration is zero if it found no instance, or if it was a stream. */
+    synchronized void add(boolean hasFailed, long durationNanos, long nowNanos) {
         Second latest = seconds.peekFirst();
         if (latest == null || nowNanos - latest.startNanos >= SECOND_NANOS) {
             latest = new Second(nowNanos);
@@ -80,6 +96,36 @@ public final class RecentCalls {
         markInUse(nowNanos);
         latest.calls++;
         latest.failures += hasFailed ? 1 : 0;
+        if (durationNanos > 0) {
+            latest.timedCalls++;
+            latest.durationNanos += durationNanos;
+        }
+    }
+
+    /** Returns empty if there has never been a call. */
+    public synchronized Optional<Summary> summary(long nowNanos) {
+        Long last = usedNanos;
+        if (last == null) {
+            return Optional.empty();
+        }
+        Second sum = new Second(nowNanos);
+        for (Second it : seconds) {
+            if (nowNanos - it.startNanos < SUMMARY_TIME.toNanos()) {
+                sum.calls += it.calls;
+                sum.failures += it.failures;
+                sum.timedCalls += it.timedCalls;
+                sum.durationNanos += it.durationNanos;
+            }
+        }
+        long averageMillis =
+                sum.timedCalls == 0
+                        ? 0
+                        : Math.max(
+                                1,
+                                TimeUnit.NANOSECONDS.toMillis(sum.durationNanos / sum.timedCalls));
+        long idleMillis = TimeUnit.NANOSECONDS.toMillis(Math.max(0, nowNanos - last));
+        return Optional.of(
+                new Summary((int) sum.calls, (int) sum.failures, averageMillis, idleMillis));
     }
 
     void markInUse(long nowNanos) {

@@ -43,13 +43,13 @@ final class TrackedInstance {
      * The connection failure for which the instance is excluded from load balancing, or null if it
      * is not excluded.
      */
-    @Nullable Ejection ejection;
+    volatile @Nullable Ejection ejection;
 
     /**
      * Whether a connection check has confirmed the ejection. Unconfirmed ejections are not logged
      * or displayed.
      */
-    boolean isEjectionConfirmed;
+    volatile boolean isEjectionConfirmed;
 
     /** When the instance has last answered a call; null if it never has. */
     @Nullable Long answeredNanos;
@@ -63,6 +63,10 @@ final class TrackedInstance {
      */
     boolean isGone;
 
+    /** Why the instance was found to be an outlier, or null if it is none. */
+    volatile @Nullable InstanceFault outlierFault;
+
+    private volatile boolean haveMostCallsFailed;
     private long outlierSinceNanos;
     private int shownCalls;
 
@@ -113,6 +117,22 @@ final class TrackedInstance {
         declinedBits = (declinedBits << 1 | (outcome == Outcome.DECLINED ? 1 : 0)) & mask;
         slowBits = (slowBits << 1 | (isSlow ? 1 : 0)) & mask;
         shownCalls = Math.min(shownCalls + 1, SHOWN_CALLS);
+        haveMostCallsFailed = Integer.bitCount(failedBits & ~declinedBits) > shownCalls / 2;
+    }
+
+    /** Reads only volatile fields, so any thread may call it. */
+    Optional<InstanceFault> fault(boolean areCallsFailing) {
+        Ejection ejected = ejection;
+        if (ejected != null && isEjectionConfirmed) {
+            return Optional.of(InstanceFault.of(ejected.failure()));
+        }
+        InstanceFault outlier = outlierFault;
+        if (haveMostCallsFailed && (areCallsFailing || outlier != null)) {
+            // This includes an outlier that counts as slow because its calls time out.
+            return Optional.of(
+                    areCallsFailing ? InstanceFault.FAILING : InstanceFault.FAILING_OUTLIER);
+        }
+        return Optional.ofNullable(outlier);
     }
 
     boolean hasAnsweredSince(long nanos) {
@@ -153,7 +173,7 @@ final class TrackedInstance {
      */
     String whyNoOutlier() {
         int failures = Integer.bitCount(failedBits & ~declinedBits);
-        return failures > shownCalls / 2
+        return haveMostCallsFailed
                 ? "%d of its last %d calls have still failed, but no other instance does better"
                         .formatted(failures, shownCalls)
                 : "it answers like the others";

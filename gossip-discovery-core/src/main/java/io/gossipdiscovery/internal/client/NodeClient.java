@@ -135,6 +135,15 @@ public final class NodeClient {
         }
     }
 
+    /** Thrown if the node runs an earlier release, which does not know the request. */
+    public static final class UnknownRequestException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private UnknownRequestException() {
+            super("it does not know this request");
+        }
+    }
+
     /**
      * Returns the catalog of the first seed that answers. Instances whose host is unusable from
      * this machine are omitted.
@@ -229,7 +238,7 @@ public final class NodeClient {
     }
 
     /** Like {@link #request}, but accepts the answer of any node of the cluster. */
-    public <A> A querySeed(Address seed, ReadOnlyRequest<A> request) throws IOException {
+    public <A> A requestFromSeed(Address seed, ReadOnlyRequest<A> request) throws IOException {
         return decode(request, ask(seed, new Message.ReadRequest(request.encode())));
     }
 
@@ -339,7 +348,7 @@ public final class NodeClient {
             throw new VersionConflictException(part.from(), theirs);
         }
         if (!WireVersions.CURRENT.contains(part.header().version())) {
-            throw new IOException("it does not know this request");
+            throw new UnknownRequestException();
         }
     }
 

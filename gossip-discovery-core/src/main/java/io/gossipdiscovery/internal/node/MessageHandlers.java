@@ -120,7 +120,7 @@ final class MessageHandlers implements SwimListener {
      * @param onResponse called for each response when it arrives
      * @throws IllegalStateException if there are too many queries
      */
-    synchronized CompletableFuture<QueryResponses> expectAnswers(
+    synchronized CompletableFuture<QueryResponses> expectResponses(
             long sequence, BiConsumer<NodeId, byte[]> onResponse) {
         if (openQueries.size() >= MAX_OPEN_QUERIES) {
             throw new IllegalStateException(

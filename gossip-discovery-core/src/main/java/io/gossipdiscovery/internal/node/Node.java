@@ -87,6 +87,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     private final History history;
     private final WarningLogger warnings;
     private final ProblemMonitor problems;
+    private final CallGraphSource calls;
     private final PeerSearch peerSearch;
     private final JoinTracker join;
     private final List<SwimListener> listeners = new ArrayList<>();
@@ -141,7 +142,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
                 new History(self, CLOCK, eventLoop.counters()::bytes, new ClusterEventLogger(log));
         view.recordWith(history::catalogChanged);
         warnings = new WarningLogger(view, !seeds.answers().isEmpty());
-        problems = new ProblemMonitor(view.driver());
+        problems = new ProblemMonitor(view.driver(), history);
+        calls = new CallGraphSource(this);
         peerSearch = new PeerSearch(config, seeds, view, threads, keyWarnings);
         join = new JoinTracker(view::members, seeds::answers, !config.seeds().isEmpty());
         newest = newRuntime(self, eventLoop, transport);
@@ -184,6 +186,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     private void begin() {
         messageHandlers.respond(
                 ReadOnlyRequestHandler.QUERY, query -> ReadOnlyRequestHandler.settingsAnswer(this));
+        messageHandlers.respond(CallGraphSource.QUERY, query -> calls.encodedReport());
         supervisor.start();
         await(started);
         peerSearch.start(supervisor.runtime(), this::seedsFound);
@@ -313,6 +316,10 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
 
     public History history() {
         return history;
+    }
+
+    CallGraphSource calls() {
+        return calls;
     }
 
     ProblemMonitor problems() {

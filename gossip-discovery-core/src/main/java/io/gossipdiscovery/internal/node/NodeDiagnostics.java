@@ -6,6 +6,7 @@ import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.report.CallGraph;
 import io.gossipdiscovery.internal.report.EncryptionStatus;
 import io.gossipdiscovery.internal.report.Explanation;
 import io.gossipdiscovery.internal.report.HistoryEntry;
@@ -55,7 +56,28 @@ public final class NodeDiagnostics implements Diagnostics {
     public Subscription add(PortCheckScheduler.NamedBalancer balancer) {
         node.view().driver().balancers().add(balancer);
         startChecksSoon();
-        return () -> node.view().driver().balancers().remove(balancer);
+        return () -> {
+            if (node.view().driver().balancers().remove(balancer)) {
+                node.calls().outgoing.keep(balancer, System.nanoTime());
+            }
+        };
+    }
+
+    /** Sets the name under which this node's calls are shown if it registers no service. */
+    public void setApplication(String name) {
+        node.calls().outgoing.setApplication(name);
+    }
+
+    /**
+     * Returns who calls which service. This is the only method that makes the node ask the members
+     * about their calls, and all callers share one result for a few seconds. The future is complete
+     * if there is a recent result, and otherwise completes within 2 seconds, on a thread of this
+     * node.
+     *
+     * @throws IllegalStateException if this node has left or is closed
+     */
+    public CompletableFuture<CallGraph> callGraph() {
+        return node.calls().graph();
     }
 
     /** Tells the node that a load balancer has asked for a port check. Does not block. */

@@ -33,8 +33,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Implements {@link Messaging}. It validates the application's events and requests, applies size
- * and rate limits, and passes them to the protocol.
+ * Implements {@link Messaging}. It validates the application's events and queries, applies size and
+ * rate limits, and passes them to the protocol.
  */
 final class NodeMessaging implements Messaging {
     /**
@@ -151,7 +151,7 @@ final class NodeMessaging implements Messaging {
             BiConsumer<NodeId, byte[]> onResponse,
             Duration timeout) {
         Limits.checkMessage(name, payload);
-        Objects.requireNonNull(onResponse, "onAnswer");
+        Objects.requireNonNull(onResponse, "onResponse");
         Objects.requireNonNull(timeout, "timeout");
         checkActive();
         List<NodeId> receivers =
@@ -160,7 +160,7 @@ final class NodeMessaging implements Messaging {
                         .map(Member::id)
                         .toList();
         long number = sequence.incrementAndGet();
-        CompletableFuture<QueryResponses> result = handlers.expectAnswers(number, onResponse);
+        CompletableFuture<QueryResponses> result = handlers.expectResponses(number, onResponse);
         long timeoutNanos =
                 timeout.compareTo(MAX_TIMEOUT) < 0 ? timeout.toNanos() : MAX_TIMEOUT.toNanos();
         Message.Query query = new Message.Query(number, name, payload);

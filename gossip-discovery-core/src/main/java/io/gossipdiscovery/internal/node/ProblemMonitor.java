@@ -2,7 +2,10 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.internal.report.ProblemTracker;
+import io.gossipdiscovery.internal.report.history.History;
+import io.gossipdiscovery.model.ProblemKind;
 
 import org.slf4j.Logger;
 
@@ -23,10 +26,12 @@ final class ProblemMonitor {
 
     private final ProblemTracker tracker;
     private final CatalogDriver view;
+    private final History history;
     private volatile List<Problem> problems = List.of();
     private long second;
 
-    ProblemMonitor(CatalogDriver view) {
+    ProblemMonitor(CatalogDriver view, History history) {
+        this.history = history;
         this.view = view;
         tracker = new ProblemTracker(view.balancers());
     }
@@ -44,8 +49,21 @@ final class ProblemMonitor {
         List<Problem> before = problems;
         problems = tracker.update(view.catalog(), view.membersWithProblems(), nowNanos);
         if (!problems.equals(before)) {
-            missingIn(problems, before).forEach(it -> log.info("Problem ended: {}", it.summary()));
-            missingIn(before, problems).forEach(it -> log.warn("Problem: {}", it.text()));
+            for (Problem it : missingIn(problems, before)) {
+                log.info("Problem ended: {}", it.summary());
+                record(it, false);
+            }
+            for (Problem it : missingIn(before, problems)) {
+                log.warn("Problem: {}", it.text());
+                record(it, true);
+            }
+        }
+    }
+
+    private void record(Problem problem, boolean hasBegun) {
+        if (problem.kind() == ProblemKind.CALLS_FAIL) {
+            String detail = hasBegun ? "This affects this application." : null;
+            history.add(HistoryEntry.ofCalls(history.now(), hasBegun, problem.subject(), detail));
         }
     }
 

@@ -51,6 +51,8 @@ final class ReadOnlyRequestHandler {
                     it.encodeResponse(
                             NodeSelections.of(
                                     node.view().members(), node.view().catalog(), it.service())));
+        } else if (request instanceof ReadOnlyRequest.Calls) {
+            return Optional.of(node.calls().encodedReport());
         }
         return Optional.empty();
     }

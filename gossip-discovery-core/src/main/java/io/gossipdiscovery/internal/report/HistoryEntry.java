@@ -19,8 +19,9 @@ import java.util.Collections;
  * @param evidence why the member was suspect or dead; null for other events
  * @param duration length of the outage, pause or other condition that just ended; otherwise null
  * @param detail depends on {@code kind}: the previous application version (RESTARTED), the
- *     reporters and reason (DIED), the reason (EJECTED, OUTLIER) or the event name (PUBLISHED);
- *     otherwise null
+ *     reporters and reason (DIED), the reason (EJECTED, OUTLIER), the event name (PUBLISHED) or who
+ *     is affected (CALLS_FAILED); otherwise null
+ * @param service the service whose calls have failed or recovered; otherwise null
  */
 public record HistoryEntry(
         Instant at,
@@ -28,7 +29,8 @@ public record HistoryEntry(
         @Nullable Member member,
         @Nullable FailureEvidence evidence,
         @Nullable Duration duration,
-        @Nullable String detail) {
+        @Nullable String detail,
+        @Nullable String service) {
 
     /** The type of a cluster event. */
     public enum Kind {
@@ -65,6 +67,10 @@ public record HistoryEntry(
          * Recorded at most once per member in ten minutes.
          */
         OUTLIER,
+        /** This node has found that most calls of some application to a service fail. */
+        CALLS_FAILED,
+        /** This node has found that those calls no longer fail. */
+        CALLS_RECOVERED,
         /** An application published an event. Recorded at most once per name in ten minutes. */
         PUBLISHED,
         /** The member's view of the cluster differs from this node's view. */
@@ -89,23 +95,30 @@ public record HistoryEntry(
 
     /** Creates an event without evidence, duration or detail. */
     public HistoryEntry(Instant at, Kind kind, @Nullable Member member) {
-        this(at, kind, member, null, null, null);
+        this(at, kind, member, null, null, null, null);
+    }
+
+    /** Creates the event that calls to a service have begun to fail, or no longer do. */
+    public static HistoryEntry ofCalls(
+            Instant at, boolean areFailing, String service, @Nullable String detail) {
+        Kind kind = areFailing ? Kind.CALLS_FAILED : Kind.CALLS_RECOVERED;
+        return new HistoryEntry(at, kind, null, null, null, detail, service);
     }
 
     /** Returns a copy with the given failure evidence. */
     public HistoryEntry withEvidence(@Nullable FailureEvidence evidence) {
-        return new HistoryEntry(at, kind, member, evidence, duration, detail);
+        return new HistoryEntry(at, kind, member, evidence, duration, detail, service);
     }
 
     /** Returns a copy whose duration is the time from {@code start} to {@link #at}. */
     public HistoryEntry withStart(@Nullable Instant start) {
         Duration length = start == null ? null : Duration.between(start, at);
-        return new HistoryEntry(at, kind, member, evidence, length, detail);
+        return new HistoryEntry(at, kind, member, evidence, length, detail, service);
     }
 
     /** Returns a copy with the given detail text. */
     public HistoryEntry withDetail(@Nullable String detail) {
-        return new HistoryEntry(at, kind, member, evidence, duration, detail);
+        return new HistoryEntry(at, kind, member, evidence, duration, detail, service);
     }
 
     /** Returns the member with only its first instance and no labels, to save memory. */

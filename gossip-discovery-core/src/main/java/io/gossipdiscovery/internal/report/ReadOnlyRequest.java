@@ -71,7 +71,8 @@ public sealed interface ReadOnlyRequest<R> {
                         new Details(Codec.ANY_NODE.address()),
                         new Terminated(),
                         new Report(),
-                        new Selections(Optional.empty()));
+                        new Selections(Optional.empty()),
+                        new Calls());
         return codec.oneOf(kinds, request, (it, fields) -> it.readOrWrite(fields));
     }
 
@@ -245,6 +246,19 @@ public sealed interface ReadOnlyRequest<R> {
         @Override
         public NodeSelections anyResponse() {
             return NodeSelections.of(List.of(), CatalogSnapshot.empty(), Optional.empty());
+        }
+    }
+
+    /** Asks which services the node's application calls, and how these calls end. */
+    record Calls() implements ReadOnlyRequest<CallReport> {
+        @Override
+        public CallReport readOrWrite(Codec codec, CallReport response) {
+            return response.readOrWrite(codec);
+        }
+
+        @Override
+        public CallReport anyResponse() {
+            return CallReport.EMPTY;
         }
     }
 }

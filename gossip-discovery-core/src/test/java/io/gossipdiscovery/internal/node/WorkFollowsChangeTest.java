@@ -2,13 +2,18 @@ package io.gossipdiscovery.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.balancer.RecentCalls;
 import io.gossipdiscovery.internal.node.MeasuredNode.Cost;
+import io.gossipdiscovery.internal.report.CallReport;
+import io.gossipdiscovery.internal.report.CallSurvey;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
 
@@ -38,6 +43,32 @@ class WorkFollowsChangeTest {
     @Test
     void aChangeCostsLittleMoreIfTheMembersHaveManyInstances() {
         assertGrowth(MeasuredNode.among(20, 100), it -> it.change(10), 2, 1.2);
+    }
+
+    /** The 1,000 members form 50 applications, each of which calls ten services. */
+    @Test
+    void twentyOpenPagesCostOneSampleEveryThreeSeconds() {
+        MeasuredNode node = MeasuredNode.among(1000, 1, 20);
+        var callee =
+                new CallReport.Callee(
+                        "a-typical-name",
+                        new RecentCalls.Summary(3000, 2, 40, 10),
+                        false,
+                        List.of());
+        CallReport report =
+                new CallReport("a-typical-name", Collections.nCopies(10, callee), false);
+
+        long start = node.traffic();
+        double idlePackets = node.readCalls(0, 60, report).packets();
+        long idleBytes = node.traffic() - start;
+        double packets = node.readCalls(20, 60, report).packets() - idlePackets;
+        long bytes = (node.traffic() - start - 2 * idleBytes) / 60;
+
+        System.out.printf(
+                "Idle: %.1f packets a second. Pages add %.1f queries and %d bytes%n",
+                idlePackets, packets, bytes);
+        assertThat(packets).isBetween(20.0, CallSurvey.SAMPLE_SIZE / 3.0);
+        assertThat(bytes).isLessThan(10_000);
     }
 
     @ParameterizedTest(name = "{0} instances on each member, {1} members for each service")

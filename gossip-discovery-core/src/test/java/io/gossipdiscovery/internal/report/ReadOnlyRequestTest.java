@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Selection;
+import io.gossipdiscovery.internal.balancer.InstanceFault;
+import io.gossipdiscovery.internal.balancer.RecentCalls;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
@@ -50,7 +52,9 @@ class ReadOnlyRequestTest {
                         new ReadOnlyRequest.Selections(Optional.empty()),
                         "050100",
                         new ReadOnlyRequest.Selections(Optional.of("s")),
-                        "0503010173");
+                        "0503010173",
+                        new ReadOnlyRequest.Calls(),
+                        "0600");
 
         requests.forEach(
                 (request, hex) -> {
@@ -86,6 +90,23 @@ class ReadOnlyRequestTest {
                 more -> "01" + NODE_BYTES + "0301" + group("0000000000001122010161" + more) + more);
         assertFormat(
                 new ReadOnlyRequest.Details(NODE.address()), Optional.empty(), more -> "00" + more);
+    }
+
+    @Test
+    void callsHaveTheirBytesAndCanGetFields() {
+        CallReport.Fault fault = new CallReport.Fault("h", 80, InstanceFault.REFUSED);
+        CallReport.Callee callee =
+                new CallReport.Callee(
+                        "s", new RecentCalls.Summary(9, 8, 7, 6), true, List.of(fault));
+
+        assertFormat(
+                new ReadOnlyRequest.Calls(),
+                new CallReport("a", List.of(callee), true),
+                more ->
+                        "016101"
+                                + group("0173090807060101" + group("0168005003" + more) + more)
+                                + "01"
+                                + more);
     }
 
     @Test

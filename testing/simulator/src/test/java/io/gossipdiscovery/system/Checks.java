@@ -124,6 +124,9 @@ final class Checks {
                 List<Problem> problems = caller.problems();
                 caller.services().forEach(it -> call(caller, it, problems));
                 checkReports(caller, problems);
+                if (world.now().toSeconds() % 10 == 0) {
+                    ReportedCalls.check(world, caller, problems);
+                }
             }
         }
         servingBridges().forEach(this::checkListing);

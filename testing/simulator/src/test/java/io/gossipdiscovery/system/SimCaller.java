@@ -9,20 +9,30 @@ import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
+import io.gossipdiscovery.internal.report.CallReport;
+import io.gossipdiscovery.internal.report.OutgoingCalls;
 import io.gossipdiscovery.internal.report.ProblemTracker;
+import io.gossipdiscovery.internal.report.ReadOnlyRequest;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** An application that calls some services. It retries a call once if that could not connect. */
 final class SimCaller {
     final NodeProcess process;
+
+    /** When each attempt to call a service was made in the last minute, or else the latest one. */
+    final Map<String, Deque<Long>> attempts = new TreeMap<>();
 
     private final World world;
     private final ProblemTracker tracker;
@@ -43,6 +53,16 @@ final class SimCaller {
             balancers.put(service, balancer);
             process.balancers().add(new PortCheckScheduler.NamedBalancer(service, balancer));
         }
+    }
+
+    /** Returns the report of this caller, after it has passed through its bytes. */
+    CallReport report(List<Problem> problems) {
+        ReadOnlyRequest.Calls request = new ReadOnlyRequest.Calls();
+        OutgoingCalls calls = new OutgoingCalls(process.balancers());
+        calls.setApplication(process.host);
+        return request.decodeResponse(
+                        request.encodeResponse(calls.report(problems, process.nanoTime())))
+                .orElseThrow();
     }
 
     Set<String> services() {
@@ -66,12 +86,16 @@ final class SimCaller {
             balancer.update(selection.candidates(), process.nanoTime());
         }
         List<Target> tried = new ArrayList<>();
-        Optional<Program> reached = attempt(balancer, tried);
-        return reached.isPresent() || tried.isEmpty() ? reached : attempt(balancer, tried);
+        Optional<Program> reached = attempt(service, balancer, tried);
+        return reached.isPresent() || tried.isEmpty() ? reached : attempt(service, balancer, tried);
     }
 
-    private Optional<Program> attempt(Balancer<CatalogEntry> balancer, List<Target> tried) {
+    private Optional<Program> attempt(
+            String service, Balancer<CatalogEntry> balancer, List<Target> tried) {
         long now = process.nanoTime();
+        Deque<Long> times = attempts.computeIfAbsent(service, any -> new ArrayDeque<>());
+        times.removeIf(it -> now - it > Duration.ofMinutes(1).toNanos());
+        times.add(now);
         Call<CatalogEntry> call =
                 balancer.pick(tried, now).map(it -> balancer.start(it, now)).orElse(null);
         if (call == null) {

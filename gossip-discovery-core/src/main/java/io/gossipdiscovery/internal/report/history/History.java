@@ -197,7 +197,7 @@ public final class History implements MemberListener {
                         .count();
     }
 
-    Instant now() {
+    public Instant now() {
         return clock.instant();
     }
 

@@ -111,7 +111,8 @@ class HistoryTest {
                                 FailureEvidence.FROZEN,
                                 null,
                                 "declared dead by 10.0.0.2:7946: it accepts connections, but does"
-                                        + " not reply"));
+                                        + " not reply",
+                                null));
     }
 
     @Test

@@ -1,0 +1,29 @@
+package io.gossipdiscovery.internal.balancer;
+
+/** What a caller has found wrong with an instance. The order is part of the wire format. */
+public enum InstanceFault {
+    /** The instance is not avoided, because no other one does better. */
+    FAILING("most calls to it fail"),
+    FAILING_OUTLIER("it gets fewer calls, because they fail more often than on the others"),
+    SLOW_OUTLIER("it gets fewer calls, because it is slower than the others"),
+    REFUSED("it is ejected, because it refuses connections"),
+    TIMED_OUT("it is ejected, because connections to it time out"),
+    UNKNOWN_HOST("it is ejected, because its host name is unknown"),
+    TLS("it is ejected, because the TLS handshake fails"),
+    BROKEN("it is ejected, because connections to it break");
+
+    private final String text;
+
+    InstanceFault(String text) {
+        this.text = text;
+    }
+
+    static InstanceFault of(ConnectionFailure failure) {
+        return valueOf(failure.name());
+    }
+
+    /** Returns a description for people. */
+    public String text() {
+        return text;
+    }
+}

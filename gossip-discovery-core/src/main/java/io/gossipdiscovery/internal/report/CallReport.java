@@ -1,0 +1,96 @@
+package io.gossipdiscovery.internal.report;
+
+import io.gossipdiscovery.internal.balancer.InstanceFault;
+import io.gossipdiscovery.internal.balancer.RecentCalls.Summary;
+import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.common.TextSanitizer;
+import io.gossipdiscovery.internal.swim.message.Codec;
+import io.gossipdiscovery.internal.swim.message.DropReason;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The services that one application calls. A node sends it only when it is asked.
+ *
+ * @param application the name of the application, or empty if the node does not know it
+ * @param services one entry for each load balancer, so a name may occur several times
+ * @param isTruncated whether a limit has cut off services or instances
+ */
+public record CallReport(String application, List<Callee> services, boolean isTruncated) {
+
+    /** The maximum number of services. Failing ones are kept first, then the latest. */
+    public static final int MAX_SERVICES = 64;
+
+    /** The maximum number of faulty instances of all services together. */
+    public static final int MAX_FAULTS = 32;
+
+    /** No process has run for this long, so a longer time in a report is malformed. */
+    private static final long MAX_MILLIS = Duration.ofDays(20 * 365).toMillis();
+
+    public static final CallReport EMPTY = new CallReport("", List.of(), false);
+
+    /**
+     * The calls to one service.
+     *
+     * @param isFailing whether the caller has the problem {@code CALLS_FAIL} for it
+     */
+    public record Callee(String service, Summary calls, boolean isFailing, List<Fault> faults) {}
+
+    /** An instance that the caller avoids, or whose calls fail. */
+    public record Fault(String host, int port, InstanceFault kind) {}
+
+    CallReport readOrWrite(Codec codec) {
+        Callee any = new Callee("", new Summary(0, 0, 0, 0), false, List.of());
+        CallReport report =
+                new CallReport(
+                        text(codec, application),
+                        codec.groups(services, any, CallReport::callee),
+                        codec.flag(isTruncated));
+        int faults = report.services.stream().mapToInt(it -> it.faults.size()).sum();
+        Codec.check(
+                report.services.size() <= MAX_SERVICES && faults <= MAX_FAULTS,
+                DropReason.MALFORMED);
+        return report;
+    }
+
+    private static Callee callee(Codec codec, Callee it) {
+        String service = text(codec, it.service);
+        Summary calls =
+                new Summary(
+                        codec.count(it.calls.calls()),
+                        codec.count(it.calls.failures()),
+                        codec.varint(it.calls.averageMillis()),
+                        codec.varint(it.calls.idleMillis()));
+        Codec.check(
+                !service.isEmpty()
+                        && calls.failures() <= calls.calls()
+                        && Math.max(calls.averageMillis(), calls.idleMillis()) <= MAX_MILLIS,
+                DropReason.MALFORMED);
+        return new Callee(
+                service,
+                calls,
+                codec.flag(it.isFailing),
+                codec.groups(
+                        it.faults,
+                        new Fault("", 0, InstanceFault.FAILING),
+                        (group, fault) ->
+                                new Fault(
+                                        text(group, fault.host),
+                                        group.port(fault.port),
+                                        group.constant(fault.kind, InstanceFault.FAILING))));
+    }
+
+    private static String text(Codec codec, String value) {
+        String text = codec.text(value, Limits.NAME_BYTES);
+        Codec.check(isName(text), DropReason.MALFORMED);
+        return text;
+    }
+
+    /** Returns whether a report can carry this text. */
+    static boolean isName(String text) {
+        return TextSanitizer.isPrintable(text)
+                && text.getBytes(StandardCharsets.UTF_8).length <= Limits.NAME_BYTES;
+    }
+}

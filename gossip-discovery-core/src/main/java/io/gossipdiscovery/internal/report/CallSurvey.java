@@ -1,0 +1,240 @@
+package io.gossipdiscovery.internal.report;
+
+import static java.lang.String.CASE_INSENSITIVE_ORDER;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.internal.balancer.RecentCalls;
+import io.gossipdiscovery.internal.report.CallGraph.Edge;
+import io.gossipdiscovery.internal.report.CallGraph.FaultyInstance;
+import io.gossipdiscovery.internal.report.CallGraph.Gap;
+import io.gossipdiscovery.internal.report.CallGraph.Missing;
+import io.gossipdiscovery.internal.report.CallGraph.Outage;
+import io.gossipdiscovery.internal.report.CallReport.Callee;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Chooses the members to ask for their {@link CallReport}, and merges the responses into a {@link
+ * CallGraph}. A node and the command line do the asking. Not thread-safe.
+ */
+public final class CallSurvey {
+
+    /** How many members are asked, unless there are more applications. Each gets at least one. */
+    public static final int SAMPLE_SIZE = 64;
+
+    /** The maximum number of names in a sentence. It gives the number of the others. */
+    private static final int MAX_NAMES = 4;
+
+    private record Call(NodeId node, Callee callee) {}
+
+    private final int members;
+    private final List<Member> sample;
+    private final List<Missing> missing = new ArrayList<>();
+
+    /** The calls by application and service. */
+    private final Map<String, Map<String, List<Call>>> calls =
+            new TreeMap<>(CASE_INSENSITIVE_ORDER);
+
+    /** The earliest start of a responding member, by application. */
+    private final Map<String, Instant> starts = new HashMap<>();
+
+    /**
+     * Chooses the sample, in which the applications take turns. Old members come first, because
+     * they remember the most calls, and because the sample then stays the same between surveys.
+     *
+     * @param all the members of a node, which is the first of them
+     */
+    public CallSurvey(List<Member> all, Catalog catalog, int sampleSize) {
+        List<Member> running =
+                all.stream()
+                        .filter(it -> mayRun(it, catalog))
+                        .sorted(
+                                Comparator.comparing((Member it) -> it != all.get(0))
+                                        .thenComparing(it -> !isReplying(it))
+                                        .thenComparingLong(it -> it.id().generation()))
+                        .toList();
+        Map<String, Integer> counts = new TreeMap<>(CASE_INSENSITIVE_ORDER);
+        Map<NodeId, Integer> turns = new HashMap<>();
+        running.forEach(
+                it -> turns.put(it.id(), counts.merge(serviceOf(it).orElse(""), 1, Integer::sum)));
+        members = running.size();
+        sample =
+                running.stream()
+                        .sorted(Comparator.comparing(it -> turns.get(it.id())))
+                        .limit(Math.max(sampleSize, counts.size()))
+                        .toList();
+        sample.stream().filter(it -> !isReplying(it)).forEach(it -> add(it, Gap.SILENT));
+    }
+
+    /**
+     * A member that was declared dead may still run and call while the catalog has its instance.
+     */
+    private static boolean mayRun(Member member, Catalog catalog) {
+        return member.status().isLive()
+                || member.status() == MemberStatus.DEAD
+                        && serviceOf(member).stream()
+                                .flatMap(it -> catalog.all(it).stream())
+                                .anyMatch(it -> it.node().equals(member.id()));
+    }
+
+    private static boolean isReplying(Member member) {
+        return member.status().isLive() && !member.isUnresponsive();
+    }
+
+    private static Optional<String> serviceOf(Member member) {
+        return member.firstInstance().map(Instance::service);
+    }
+
+    /** Returns the members to ask. The outcome for each must be passed to an {@code add} method. */
+    public List<Member> toAsk() {
+        return sample.stream().filter(CallSurvey::isReplying).toList();
+    }
+
+    public void add(Member member, Gap gap) {
+        missing.add(new Missing(member.name(), serviceOf(member).orElse(member.name()), gap));
+    }
+
+    public void add(Member member, CallReport report) {
+        String application =
+                serviceOf(member)
+                        .orElse(
+                                report.application().isEmpty()
+                                        ? member.name()
+                                        : report.application());
+        if (report.isTruncated()) {
+            missing.add(new Missing(member.name(), application, Gap.TRUNCATED));
+        }
+        starts.merge(application, member.id().started(), (a, b) -> a.isBefore(b) ? a : b);
+        for (Callee it : report.services()) {
+            calls.computeIfAbsent(application, any -> new TreeMap<>(CASE_INSENSITIVE_ORDER))
+                    .computeIfAbsent(it.service(), any -> new ArrayList<>())
+                    .add(new Call(member.id(), it));
+        }
+    }
+
+    public CallGraph toGraph(Instant now) {
+        List<Edge> edges = new ArrayList<>();
+        calls.forEach(
+                (caller, all) ->
+                        all.forEach((service, it) -> edges.add(edge(caller, service, it, now))));
+        Instant since = starts.values().stream().max(Comparator.naturalOrder()).orElse(now);
+        return new CallGraph(
+                now, members, sample.size(), List.copyOf(missing), since, edges, outages(edges));
+    }
+
+    private static Edge edge(String caller, String service, List<Call> all, Instant now) {
+        List<RecentCalls.Summary> summaries = all.stream().map(it -> it.callee.calls()).toList();
+        List<RecentCalls.Summary> timed =
+                summaries.stream().filter(it -> it.averageMillis() > 0).toList();
+        double millis =
+                timed.stream().mapToDouble(it -> (double) it.averageMillis() * it.calls()).sum()
+                        / Math.max(1, timed.stream().mapToLong(RecentCalls.Summary::calls).sum());
+        return new Edge(
+                caller,
+                service,
+                (int) all.stream().map(Call::node).distinct().count(),
+                (int)
+                        all.stream()
+                                .filter(it -> it.callee.isFailing())
+                                .map(Call::node)
+                                .distinct()
+                                .count(),
+                summaries.stream().mapToLong(RecentCalls.Summary::calls).sum(),
+                summaries.stream().mapToLong(RecentCalls.Summary::failures).sum(),
+                Math.round(millis),
+                now.minusMillis(
+                        summaries.stream()
+                                .mapToLong(RecentCalls.Summary::idleMillis)
+                                .min()
+                                .orElse(0)),
+                all.stream()
+                        .flatMap(it -> it.callee.faults().stream())
+                        .distinct()
+                        .map(
+                                it ->
+                                        new FaultyInstance(
+                                                it.host(), it.port(), it.kind(), it.kind().text()))
+                        .toList());
+    }
+
+    /**
+     * Sorts the failing services by the number of applications that they affect. A service affects
+     * its failing callers and all that those affect, so the end of a chain comes before its links.
+     * The services of a cycle tie.
+     */
+    private static List<Outage> outages(List<Edge> edges) {
+        Map<String, List<Edge>> failing = new TreeMap<>(CASE_INSENSITIVE_ORDER);
+        edges.stream()
+                .filter(it -> it.failingMembers() > 0)
+                .forEach(
+                        it ->
+                                failing.computeIfAbsent(it.service(), any -> new ArrayList<>())
+                                        .add(it));
+        return failing.keySet().stream()
+                .map(service -> outage(service, failing))
+                .sorted(Comparator.comparingLong(it -> -affected(it)))
+                .toList();
+    }
+
+    private static long affected(Outage outage) {
+        return outage.indirectCallers().size()
+                + outage.callers().stream()
+                        .filter(it -> !it.equalsIgnoreCase(outage.service()))
+                        .count();
+    }
+
+    private static Outage outage(String service, Map<String, List<Edge>> failing) {
+        List<Edge> direct = failing.getOrDefault(service, List.of());
+        List<String> callers = direct.stream().map(Edge::caller).toList();
+        Set<String> seen = new TreeSet<>(CASE_INSENSITIVE_ORDER);
+        seen.add(service);
+        seen.addAll(callers);
+        List<String> indirect = new ArrayList<>();
+        for (Queue<String> next = new ArrayDeque<>(callers); !next.isEmpty(); ) {
+            for (Edge it : failing.getOrDefault(next.remove(), List.of())) {
+                if (seen.add(it.caller())) {
+                    indirect.add(it.caller());
+                    next.add(it.caller());
+                }
+            }
+        }
+        String further = indirect.isEmpty() ? "" : ", and further up " + names(indirect);
+        String detail =
+                "This affects "
+                        + names(direct.stream().map(CallSurvey::failingPart).toList())
+                        + further
+                        + ".";
+        return new Outage(service, callers, indirect, detail);
+    }
+
+    private static String failingPart(Edge edge) {
+        return edge.failingMembers() == edge.members()
+                ? edge.caller()
+                : "%s (%s of %s)".formatted(edge.caller(), edge.failingMembers(), edge.members());
+    }
+
+    private static String names(List<String> all) {
+        List<String> parts = new ArrayList<>(all);
+        if (all.size() > MAX_NAMES) {
+            parts.subList(MAX_NAMES - 1, all.size()).clear();
+            parts.add(all.size() - parts.size() + " others");
+        }
+        String last = parts.remove(parts.size() - 1);
+        return parts.isEmpty() ? last : String.join(", ", parts) + " and " + last;
+    }
+}

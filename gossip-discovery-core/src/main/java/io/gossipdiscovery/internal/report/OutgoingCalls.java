@@ -1,0 +1,122 @@
+package io.gossipdiscovery.internal.report;
+
+import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.RecentCalls;
+import io.gossipdiscovery.internal.balancer.RecentCalls.Summary;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
+import io.gossipdiscovery.internal.common.LruMap;
+import io.gossipdiscovery.internal.report.CallReport.Callee;
+import io.gossipdiscovery.internal.report.CallReport.Fault;
+import io.gossipdiscovery.model.ProblemKind;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Creates the {@link CallReport} of this node from its load balancers. It has no clock, and waits
+ * for no call, so the event loop may use it. Thread-safe.
+ */
+public final class OutgoingCalls {
+
+    private static final Comparator<Callee> MOST_IMPORTANT_FIRST =
+            Comparator.comparing((Callee it) -> !it.isFailing())
+                    .thenComparingLong(it -> it.calls().idleMillis());
+
+    private final List<NamedBalancer> balancers;
+
+    /** A gRPC channel drops its balancers when it is idle, but its last call must stay known. */
+    private final Map<String, RecentCalls> closed = new LruMap<>(CallReport.MAX_SERVICES);
+
+    private volatile String application = "";
+
+    /** Creates an instance that reads a live view of the node's load balancers. */
+    public OutgoingCalls(List<NamedBalancer> balancers) {
+        this.balancers = balancers;
+    }
+
+    /** Names the application, for the case that it registers no service. */
+    public void setApplication(String name) {
+        application = CallReport.isName(name) ? name : "";
+    }
+
+    /** Keeps the calls of a load balancer that the node no longer has. */
+    public synchronized void keep(NamedBalancer gone, long nowNanos) {
+        RecentCalls calls = gone.balancer().recentCalls();
+        if (idleMillis(calls, nowNanos) < idleMillis(closed.get(gone.service()), nowNanos)) {
+            closed.put(gone.service(), calls);
+        }
+    }
+
+    private static long idleMillis(@Nullable RecentCalls calls, long nowNanos) {
+        return calls == null
+                ? Long.MAX_VALUE
+                : calls.summary(nowNanos).map(Summary::idleMillis).orElse(Long.MAX_VALUE);
+    }
+
+    /** Returns the report, in which a service is failing if {@code problems} say so. */
+    public synchronized CallReport report(List<Problem> problems, long nowNanos) {
+        Set<String> failing =
+                problems.stream()
+                        .filter(it -> it.kind() == ProblemKind.CALLS_FAIL)
+                        .map(Problem::subject)
+                        .collect(Collectors.toSet());
+        List<Callee> all = new ArrayList<>();
+        for (NamedBalancer it : balancers) {
+            boolean isFailing = failing.contains(it.service());
+            it.balancer()
+                    .recentCalls()
+                    .summary(nowNanos)
+                    .ifPresent(
+                            calls ->
+                                    all.add(
+                                            new Callee(
+                                                    it.service(),
+                                                    calls,
+                                                    isFailing,
+                                                    faults(it.balancer(), isFailing, nowNanos))));
+        }
+        closed.forEach(
+                (service, it) ->
+                        it.summary(nowNanos)
+                                .ifPresent(
+                                        calls ->
+                                                all.add(
+                                                        new Callee(
+                                                                service, calls, false,
+                                                                List.of()))));
+        // A gateway may take a name from an untrusted request.
+        all.removeIf(it -> it.service().isEmpty() || !CallReport.isName(it.service()));
+        all.sort(MOST_IMPORTANT_FIRST);
+        return withinLimits(all);
+    }
+
+    /** A balancer learns only from calls, so an idle one may not know that a fault has ended. */
+    private static List<Fault> faults(Balancer<?> balancer, boolean isFailing, long nowNanos) {
+        if (!isFailing && !balancer.recentCalls().isInUse(nowNanos)) {
+            return List.of();
+        }
+        return balancer.faults(isFailing).entrySet().stream()
+                .map(it -> new Fault(it.getKey().host(), it.getKey().port(), it.getValue()))
+                .filter(it -> CallReport.isName(it.host()))
+                .sorted(Comparator.comparing(Fault::host).thenComparingInt(Fault::port))
+                .toList();
+    }
+
+    private CallReport withinLimits(List<Callee> all) {
+        List<Callee> kept = new ArrayList<>();
+        int room = CallReport.MAX_FAULTS;
+        for (Callee it : all.subList(0, Math.min(all.size(), CallReport.MAX_SERVICES))) {
+            List<Fault> faults = it.faults().stream().limit(room).toList();
+            room -= faults.size();
+            kept.add(new Callee(it.service(), it.calls(), it.isFailing(), faults));
+        }
+        return new CallReport(application, kept, !kept.equals(all));
+    }
+}

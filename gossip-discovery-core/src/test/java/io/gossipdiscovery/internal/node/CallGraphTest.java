@@ -1,0 +1,89 @@
+package io.gossipdiscovery.internal.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
+import io.gossipdiscovery.internal.report.CallGraph;
+import io.gossipdiscovery.internal.report.CallGraph.Gap;
+import io.gossipdiscovery.internal.report.CallGraph.Missing;
+import io.gossipdiscovery.internal.report.HistoryEntry;
+import io.gossipdiscovery.internal.transport.Await;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Nodes ask each other for their calls. */
+class CallGraphTest {
+
+    @RegisterExtension final Nodes nodes = new Nodes();
+
+    @Test
+    void anyNodeKnowsAFailingCallButOnlyTheCallerHasTheProblem() {
+        RunningNode stock = nodes.start();
+        RunningNode job = nodes.start(stock);
+        Nodes.awaitAllKnown(stock, job);
+        job.diagnostics().setApplication("job");
+        Balancer<String> balancer =
+                new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
+        for (int age = 29; age >= 0; age--) {
+            balancer.foundNoInstance(System.nanoTime() - TimeUnit.SECONDS.toNanos(age));
+        }
+        job.diagnostics().add(new NamedBalancer("stock", balancer));
+        Await.until("the caller has the problem", () -> !job.diagnostics().problems().isEmpty());
+
+        CallGraph graph = stock.diagnostics().callGraph().join();
+
+        assertThat(graph.outages())
+                .map(it -> it.service() + " " + it.callers())
+                .containsExactly("stock [job]");
+        assertThat(graph.missing()).isEmpty();
+        assertThat(stock.diagnostics().problems()).isEmpty();
+        job.diagnostics().callGraph().join();
+        for (RunningNode node : List.of(stock, job)) {
+            Await.until("the history has the outage", () -> !outages(node).isEmpty());
+            assertThat(outages(node)).containsExactly("stock");
+        }
+    }
+
+    private static List<String> outages(RunningNode node) {
+        return node.diagnostics().history().stream()
+                .filter(it -> it.kind() == HistoryEntry.Kind.CALLS_FAILED)
+                .map(HistoryEntry::service)
+                .toList();
+    }
+
+    @Test
+    void membersThatHangSendNonsenseOrAreTooOldAreCounted() {
+        RunningNode asking = nodes.start();
+        RunningNode hanging = nodes.start(asking);
+        RunningNode nonsense = nodes.start(asking);
+        RunningNode old = nodes.start(asking);
+        Nodes.awaitAllKnown(asking, hanging, nonsense, old);
+        CompletableFuture<byte[]> never = new CompletableFuture<>();
+        hanging.messaging().respond(CallGraphSource.QUERY, query -> never.join());
+        nonsense.messaging().respond(CallGraphSource.QUERY, query -> new byte[] {-1, -1, 7});
+        old.messaging().respond(CallGraphSource.QUERY, query -> null).close();
+
+        CallGraph graph = asking.diagnostics().callGraph().join();
+        never.complete(null);
+
+        assertThat(graph.asked()).isEqualTo(4);
+        assertThat(graph.missing())
+                .containsExactlyInAnyOrder(
+                        missing(hanging, Gap.SILENT),
+                        missing(nonsense, Gap.INVALID),
+                        missing(old, Gap.TOO_OLD));
+    }
+
+    private static Missing missing(RunningNode node, Gap gap) {
+        String name = node.self().address().toString();
+        return new Missing(name, name, gap);
+    }
+}

@@ -1,0 +1,163 @@
+package io.gossipdiscovery.internal.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.internal.balancer.RecentCalls.Summary;
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.report.CallGraph.Edge;
+import io.gossipdiscovery.internal.report.CallGraph.Gap;
+import io.gossipdiscovery.internal.report.CallGraph.Missing;
+import io.gossipdiscovery.internal.report.CallGraph.Outage;
+import io.gossipdiscovery.internal.report.CallReport.Callee;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.NodeMetadata;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+class CallSurveyTest {
+
+    private static final Instant NOW = Instant.ofEpochMilli(2_000_000_000_000L);
+
+    private final List<Member> members = new ArrayList<>();
+    private final Map<NodeId, List<Callee>> callees = new HashMap<>();
+
+    @Test
+    void theEndOfAChainComesFirst() {
+        fail("gateway", "shop");
+        fail("shop", "orders");
+        fail("orders", "stock");
+
+        assertThat(graph().outages())
+                .map(Outage::service)
+                .containsExactly("stock", "orders", "shop");
+        assertThat(graph().outages().get(0).detail())
+                .isEqualTo("This affects orders, and further up shop and gateway.");
+    }
+
+    @Test
+    void inAnyGraphTheFirstOutageDependsOnNoFailingServiceOutsideItsCycle() {
+        for (int seed = 1; seed <= 500; seed++) {
+            Random random = new Random(seed);
+            members.clear();
+            boolean[][] reaches = new boolean[7][7];
+            for (int count = random.nextInt(1, 10); count > 0; count--) {
+                int from = random.nextInt(7);
+                int to = random.nextInt(7);
+                fail("s" + from, "s" + to);
+                reaches[from][to] = true;
+            }
+            for (int via = 0; via < 7; via++) {
+                for (int pair = 0; pair < 49; pair++) {
+                    reaches[pair / 7][pair % 7] |= reaches[pair / 7][via] && reaches[via][pair % 7];
+                }
+            }
+
+            int first = Integer.parseInt(graph().outages().get(0).service().substring(1));
+
+            assertThat(IntStream.range(0, 7))
+                    .as("seed %d", seed)
+                    .allMatch(it -> !reaches[first][it] || reaches[it][first]);
+        }
+    }
+
+    @Test
+    void theMembersOfAnApplicationShareOneEdge() {
+        call("shop", new Callee("stock", new Summary(30, 30, 100, 5_000), true, List.of()));
+        call(
+                "shop",
+                new Callee("STOCK", new Summary(10, 0, 20, 1_000), false, List.of()),
+                new Callee("stock", new Summary(5, 0, 0, 9_000), false, List.of()));
+
+        assertThat(graph().edges())
+                .containsExactly(
+                        new Edge(
+                                "shop", "stock", 2, 1, 45, 30, 80, NOW.minusSeconds(1), List.of()));
+        assertThat(graph().outages())
+                .map(Outage::detail)
+                .containsExactly("This affects shop (1 of 2).");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 10, 64, 200})
+    void theSampleHasEachApplicationAndThisNode(int applications) {
+        IntStream.range(0, 1000).forEach(it -> call("s" + Math.min(it, applications - 1)));
+        Collections.reverse(members);
+
+        List<Member> sample = survey().toAsk();
+
+        assertThat(sample)
+                .hasSize(Math.max(CallSurvey.SAMPLE_SIZE, applications))
+                .contains(members.get(0));
+        assertThat(sample.stream().map(it -> it.instances().get(0).service()).distinct())
+                .hasSize(applications);
+        assertThat(graph().members()).isEqualTo(1000);
+    }
+
+    @Test
+    void aSuspectIsNotWaitedForButCounted() {
+        call("shop");
+        Member frozen = call("orders");
+        members.set(1, new Member(frozen.id(), MemberStatus.SUSPECT, 1, frozen.metadata()));
+
+        assertThat(survey().toAsk()).containsExactly(members.get(0));
+        assertThat(graph().missing())
+                .containsExactly(new Missing(frozen.name(), "orders", Gap.SILENT));
+    }
+
+    @Test
+    void callsAreKnownSinceEachApplicationHasHadAMember() {
+        call("shop");
+        Member orders = call("orders");
+        call("orders");
+
+        assertThat(graph().since()).isEqualTo(orders.id().started());
+    }
+
+    private void fail(String caller, String service) {
+        call(caller, new Callee(service, new Summary(9, 9, 1, 0), true, List.of()));
+    }
+
+    /** Adds a member, which has started after all others. */
+    private Member call(String caller, Callee... called) {
+        int number = members.size() + 1;
+        NodeId id = new NodeId(Address.v4(0x0a000000 + number, 7946), number * 1_000_000_000L);
+        Instance instance = Instance.of(caller, "id-" + number, id.address().host(), 80);
+        Member member =
+                new Member(
+                        id,
+                        MemberStatus.ALIVE,
+                        1,
+                        Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(instance))));
+        members.add(member);
+        callees.put(id, List.of(called));
+        return member;
+    }
+
+    private CallSurvey survey() {
+        return new CallSurvey(members, CatalogSnapshot.empty(), CallSurvey.SAMPLE_SIZE);
+    }
+
+    private CallGraph graph() {
+        CallSurvey survey = survey();
+        survey.toAsk()
+                .forEach(it -> survey.add(it, new CallReport("", callees.get(it.id()), false)));
+        return survey.toGraph(NOW);
+    }
+}

@@ -1,0 +1,177 @@
+package io.gossipdiscovery.internal.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.InstanceFault;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.RecentCalls.Summary;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
+import io.gossipdiscovery.internal.common.TextSanitizer;
+import io.gossipdiscovery.internal.report.CallReport.Callee;
+import io.gossipdiscovery.internal.report.CallReport.Fault;
+import io.gossipdiscovery.routing.Candidate;
+import io.gossipdiscovery.routing.Priority;
+
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+class OutgoingCallsTest {
+
+    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+    private static final ReadOnlyRequest.Calls REQUEST = new ReadOnlyRequest.Calls();
+
+    private final List<NamedBalancer> balancers = new ArrayList<>();
+    private final OutgoingCalls calls = new OutgoingCalls(balancers);
+    private final ProblemTracker problems = new ProblemTracker(balancers);
+    private long now;
+
+    @Test
+    void aBalancerThatHasMadeNoCallIsNotReported() {
+        add("stock", "a").pick(List.of(), now);
+
+        assertThat(report().services()).isEmpty();
+    }
+
+    @Test
+    void theLastCallOutlivesTheFiguresAndTheBalancer() {
+        call(add("stock", "a"), "a", Outcome.SUCCESS, 3);
+        assertThat(report().services())
+                .map(Callee::calls)
+                .containsExactly(new Summary(3, 0, 1000, 0));
+
+        calls.keep(balancers.remove(0), now);
+        add("stock", "a");
+        calls.keep(balancers.remove(0), now);
+        now += Duration.ofDays(2).toNanos();
+
+        assertThat(report().services())
+                .map(Callee::calls)
+                .containsExactly(new Summary(0, 0, 0, Duration.ofDays(2).toMillis()));
+    }
+
+    @Test
+    void errorsAreAFailureButStatus404IsNot() {
+        Balancer<String> stock = add("stock", "a");
+        Balancer<String> cart = add("cart", "b");
+        for (int i = 0; i < 20; i++) {
+            call(cart, "b", Outcome.DECLINED, 1);
+            call(stock, "a", Outcome.ERROR, 1);
+        }
+
+        assertThat(report().services())
+                .map(it -> it.service() + " " + it.isFailing() + " " + it.faults())
+                .containsExactly(
+                        "stock true " + List.of(new Fault("a", 80, InstanceFault.FAILING)),
+                        "cart false []");
+    }
+
+    @Test
+    void anEjectionIsReportedOnceACheckHasConfirmedItAndWhileCallsGoOn() {
+        Balancer<String> stock = add("stock", "a", "b");
+        stock.start("a", now).end(ConnectionFailure.REFUSED, now);
+        assertThat(report().services().get(0).faults()).isEmpty();
+
+        stock.checked(
+                stock.wantedChecks().get(0), Optional.of(ConnectionFailure.REFUSED), ++now, now);
+        assertThat(report().services().get(0).faults())
+                .containsExactly(new Fault("a", 80, InstanceFault.REFUSED));
+
+        now += 30 * SECOND;
+        assertThat(report().services().get(0).faults()).isEmpty();
+    }
+
+    @Test
+    void anOutlierIsReportedUntilItRecovers() {
+        Balancer<String> stock = add("stock", "a", "b");
+        for (int i = 0; i < 100; i++) {
+            call(stock, "a", i % 3 == 0 ? Outcome.SUCCESS : Outcome.ERROR, 1);
+            call(stock, "b", Outcome.SUCCESS, 1);
+        }
+        assertThat(report().services().get(0).faults())
+                .containsExactly(new Fault("a", 80, InstanceFault.FAILING_OUTLIER));
+
+        call(stock, "a", Outcome.SUCCESS, 200);
+        assertThat(report().services().get(0).faults()).isEmpty();
+    }
+
+    @Test
+    void theLargestReportFits16Kilobytes() {
+        String[] hosts =
+                IntStream.range(0, 40)
+                        .mapToObj(it -> "%0128d".formatted(it))
+                        .toArray(String[]::new);
+        for (int i = 0; i < 200; i++) {
+            add("%0128d".formatted(i), hosts).foundNoInstance(now);
+        }
+        add("x".repeat(5000)).foundNoInstance(now);
+        add("line\nbreak").foundNoInstance(now);
+        Balancer<String> failing = add("stock", hosts);
+        Stream.of(hosts).forEach(host -> call(failing, host, Outcome.ERROR, 1));
+        calls.setApplication("a".repeat(128));
+
+        CallReport report = report();
+
+        assertThat(report.isTruncated()).isTrue();
+        assertThat(report.services()).hasSize(CallReport.MAX_SERVICES);
+        assertThat(report.services().get(0).faults()).hasSize(CallReport.MAX_FAULTS);
+        assertThat(REQUEST.encodeResponse(report).length).isLessThan(16 << 10);
+    }
+
+    @Test
+    void changedBytesAreRefusedOrGiveAReportWithinTheLimits() {
+        call(add("stock", "a"), "a", Outcome.ERROR, 30);
+        byte[] valid = REQUEST.encodeResponse(report());
+        Random random = new Random(1);
+        for (int i = 0; i < 20_000; i++) {
+            byte[] bytes = valid.clone();
+            random.ints(random.nextInt(1, 4), 0, bytes.length)
+                    .forEach(at -> bytes[at] = (byte) random.nextInt());
+
+            assertThat(REQUEST.decodeResponse(bytes).stream().flatMap(it -> it.services().stream()))
+                    .as(HexFormat.of().formatHex(bytes))
+                    .allMatch(
+                            it ->
+                                    TextSanitizer.isPrintable(it.service())
+                                            && it.calls().failures() <= it.calls().calls());
+        }
+    }
+
+    private Balancer<String> add(String service, String... hosts) {
+        Balancer<String> balancer =
+                new Balancer<>(
+                        host -> new Target(host, 80),
+                        () -> 0.5,
+                        Balancer.DEFAULT_EJECTION_TIME,
+                        true);
+        balancer.update(
+                Stream.of(hosts).map(it -> Candidate.of(it, Priority.HEALTHY)).toList(), now);
+        balancers.add(new NamedBalancer(service, balancer));
+        return balancer;
+    }
+
+    /** Each call takes a second. */
+    private void call(Balancer<String> balancer, String host, Outcome outcome, int count) {
+        for (int i = 0; i < count; i++) {
+            balancer.start(host, now).end(outcome, now += SECOND);
+        }
+    }
+
+    private CallReport report() {
+        CallReport report =
+                calls.report(problems.update(CatalogSnapshot.empty(), List.of(), now), now);
+        return REQUEST.decodeResponse(REQUEST.encodeResponse(report)).orElseThrow();
+    }
+}
