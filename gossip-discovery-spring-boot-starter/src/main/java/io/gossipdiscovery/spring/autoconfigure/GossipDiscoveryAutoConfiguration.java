@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
@@ -95,20 +96,20 @@ public final class GossipDiscoveryAutoConfiguration {
     @ConditionalOnMissingBean
     NodeConfig gossipConfig(
             GossipDiscoveryProperties properties,
-            NodeConfigFactory settings,
+            NodeConfigFactory configs,
             Environment environment,
             ObjectProvider<UnknownPropertiesCheck> check) {
         check.ifAvailable(UnknownPropertiesCheck::run);
         LoopbackWarning.check(properties, environment);
         BridgePorts.requireExtension(environment);
-        return settings.first(properties);
+        return configs.first(properties);
     }
 
     @Bean("gossip.node")
     @ConditionalOnMissingBean
     NodeLifecycle gossipNode(
             NodeConfig config,
-            NodeConfigFactory settings,
+            NodeConfigFactory configs,
             GossipDiscoveryProperties properties,
             ObjectProvider<NodeStarter> starters,
             ObjectProvider<SeedSource> seeds,
@@ -120,7 +121,12 @@ public final class GossipDiscoveryAutoConfiguration {
                 config,
                 properties.shutdown().grace(),
                 properties.join().waitingTime(),
-                first -> starter.start(settings.next(first), moreSeeds));
+                first -> {
+                    RunningNode node = starter.start(configs.next(first), moreSeeds);
+                    node.diagnostics()
+                            .setApplication(environment.getProperty("spring.application.name", ""));
+                    return node;
+                });
     }
 
     @Bean("gossip.startupJoin")

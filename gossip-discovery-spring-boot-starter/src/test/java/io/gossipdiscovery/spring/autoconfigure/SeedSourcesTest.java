@@ -54,7 +54,7 @@ class SeedSourcesTest {
         await().atMost(LIMIT).until(() -> two.discovery().members().size() == 2);
         String warning = "Cannot look up seed nowhere: on purpose";
         await().atMost(LIMIT).untilAsserted(() -> assertThat(output).containsOnlyOnce(warning));
-        assertThat(context.getBean(GossipEndpoint.class).report(null, null).self().seeds())
+        assertThat(context.getBean(GossipEndpoint.class).report(null, null, null).self().seeds())
                 .anySatisfy(seed -> assertThat(seed.failure()).isEqualTo("on purpose"))
                 .anySatisfy(
                         seed ->

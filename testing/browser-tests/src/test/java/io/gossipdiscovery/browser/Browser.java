@@ -90,6 +90,23 @@ final class Browser implements AutoCloseable {
                 .until(page -> driver.executeScript(script, selector, text).equals(true));
     }
 
+    /** Returns the text of the first element that matches. */
+    String text(String selector) {
+        return driver.findElement(By.cssSelector(selector)).getText();
+    }
+
+    /** Shows the page as a phone in dark mode does. */
+    void useDarkPhone() {
+        driver.executeCdpCommand(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", 375, "height", 812, "deviceScaleFactor", 1, "mobile", true));
+        driver.executeCdpCommand(
+                "Emulation.setEmulatedMedia",
+                Map.of(
+                        "features",
+                        List.of(Map.of("name", "prefers-color-scheme", "value", "dark"))));
+    }
+
     void click(String selector) {
         driver.findElement(By.cssSelector(selector)).click();
     }

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import static java.lang.Boolean.TRUE;
 
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
@@ -41,7 +46,11 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An application that serves the cluster page, and other members. All run in this JVM with the code
@@ -188,6 +197,57 @@ final class Cluster implements AutoCloseable {
                 () -> call(service, balancer.choose(service), ".*"), 0, 100, TimeUnit.MILLISECONDS);
     }
 
+    /**
+     * Lets the member of an instance call a service five times a second, until the cluster is
+     * closed. It has already done so for 30 seconds. The instances whose ids match {@code failing}
+     * time out.
+     */
+    void keepCallingFrom(String id, String service, String failing) {
+        RunningNode member = members.get(id);
+        Awaitility.await()
+                .atMost(LIMIT)
+                .until(
+                        () ->
+                                member.catalog().all(service).size()
+                                        == node().catalog().all(service).size());
+        Balancer<CatalogEntry> balancer =
+                new Balancer<>(it -> Target.of(it.instance()), Math::random, Duration.ZERO, false);
+        balancer.update(member.select(service).candidates(), System.nanoTime());
+        LongConsumer call =
+                now -> {
+                    CatalogEntry chosen = balancer.pick(List.of(), now).orElseThrow();
+                    boolean fails = chosen.instance().id().matches(failing);
+                    long millis = fails ? 2000 : 10 + 3 * service.length();
+                    balancer.start(chosen, now - millis * 1_000_000)
+                            .end(fails ? Outcome.TIMEOUT : Outcome.SUCCESS, now);
+                };
+        for (int age = 150; age > 0; age--) {
+            call.accept(System.nanoTime() - age * 200_000_000L);
+        }
+        calls.scheduleAtFixedRate(
+                () -> call.accept(System.nanoTime()), 0, 200, TimeUnit.MILLISECONDS);
+        member.diagnostics().add(new NamedBalancer(service, balancer));
+    }
+
+    /** Replaces the response of an instance's member to the query for its calls. */
+    void respondToCallsQuery(String id, Supplier<byte[]> response) {
+        members.get(id).messaging().respond("gossip-discovery.calls", query -> response.get());
+    }
+
+    /** Drops all packets to and from the members of these instances, and of no others. */
+    void cutOff(String... ids) {
+        application
+                .getBean(MemoryNetwork.class)
+                .partition(
+                        Stream.of(ids)
+                                .map(id -> members.get(id).self().address())
+                                .collect(Collectors.toSet()));
+    }
+
+    private RunningNode node() {
+        return application.getBean(NodeLifecycle.class).discovery();
+    }
+
     /** Lets the member of an instance announce a problem of its own. An empty detail ends it. */
     void announce(String id, ProblemKind kind, String detail) {
         members.get(id)
@@ -274,8 +334,7 @@ final class Cluster implements AutoCloseable {
     }
 
     private void await(Predicate<RunningNode> condition) {
-        RunningNode node = application.getBean(NodeLifecycle.class).discovery();
-        Awaitility.await().atMost(LIMIT).until(() -> condition.test(node));
+        Awaitility.await().atMost(LIMIT).until(() -> condition.test(node()));
     }
 
     @Override
@@ -295,8 +354,13 @@ final class Cluster implements AutoCloseable {
         }
 
         @Bean
-        NodeStarter network() {
-            return new MemoryNetwork()::start;
+        MemoryNetwork network() {
+            return new MemoryNetwork();
+        }
+
+        @Bean
+        NodeStarter starter(MemoryNetwork network) {
+            return network::start;
         }
     }
 }

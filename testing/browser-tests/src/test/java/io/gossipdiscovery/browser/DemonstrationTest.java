@@ -49,5 +49,8 @@ class DemonstrationTest {
         browser.await(
                 "#called-less + ul [data-show='orders-1']",
                 "calls failed or were declined; on the others");
+        browser.click(".service [data-service='orders']");
+        browser.await(".callers [data-service='shop']", "failed");
+        browser.await("aside .hints", "For shop: it gets fewer calls");
     }
 }

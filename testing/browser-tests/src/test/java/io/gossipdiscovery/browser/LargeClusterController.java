@@ -6,6 +6,7 @@ import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.MemberDescr
 import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -39,8 +40,10 @@ class LargeClusterController {
     }
 
     @GetMapping(produces = "application/json")
-    @Nullable ClusterDescriptor report(@RequestParam(required = false) @Nullable String version) {
-        ClusterDescriptor real = endpoint.report(version, null);
+    @Nullable ClusterDescriptor report(
+            @RequestParam(required = false) @Nullable String version,
+            @RequestParam(required = false) @Nullable Boolean calls) {
+        ClusterDescriptor real = endpoint.report(version, null, calls);
         if (real == null || real.members() == null || real.services() == null) {
             return real; // nothing has changed
         }
@@ -69,7 +72,16 @@ class LargeClusterController {
                 real.events(),
                 real.counters(),
                 real.calls(),
-                null);
+                null,
+                real.callGraph());
+    }
+
+    /** Serves the page as an application with a strict policy does. */
+    @GetMapping(path = "/strict", produces = "text/html;charset=UTF-8")
+    ResponseEntity<String> strictPage() {
+        return ResponseEntity.ok()
+                .header("Content-Security-Policy", "default-src 'self'")
+                .body(endpoint.page());
     }
 
     /** Explains {@code stock-1} instead of its copy. */

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Makes the pictures of the documentation from a running cluster, see CONTRIBUTING.md. */
 @RequiresChromium
@@ -91,6 +92,25 @@ class PicturesTest {
         cluster.awaitAgreement();
         browser.await(".counts", "agree");
         save("outlier", "body", "#called-less + .rows");
+    }
+
+    @Test
+    void aChainOfFailingCalls() throws IOException {
+        Stream.of("billing", "orders", "prices", "reports", "shop", "stock")
+                .forEach(it -> cluster.start(it, "1.4.0", 1, 3));
+        cluster.awaitCallable(19);
+        for (int i = 1; i <= 3; i++) {
+            cluster.keepCallingFrom("shop-" + i, "orders", ".*");
+            cluster.keepCallingFrom("orders-" + i, "stock", ".*");
+            cluster.keepCallingFrom("orders-" + i, "prices", "");
+        }
+        cluster.keepCallingFrom("orders-1", "billing", "");
+        cluster.keepCallingFrom("reports-1", "orders", "");
+        cluster.awaitAgreement();
+        browser.open(cluster.url("/actuator/gossip?service=orders"));
+        browser.await("h1", "Calls to stock fail. This affects orders, and further up shop.");
+        browser.await(".counts", "6 failing");
+        save("callers", "body", ".services");
     }
 
     @Test

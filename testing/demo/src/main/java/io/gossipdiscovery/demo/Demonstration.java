@@ -29,7 +29,7 @@ public final class Demonstration implements AutoCloseable {
               k  kill an instance of orders
               s  stop an instance gracefully
               d  delay the answers of an instance
-              f  let an instance fail its calls
+              f  let an instance fail its calls. If all do, every page names the outage
               h  heal the slow and the failing instances
               n  start a new instance
               c  count where the next calls go
@@ -125,7 +125,16 @@ public final class Demonstration implements AutoCloseable {
             case "k" -> end("Killed", SampleProcess::kill);
             case "s" -> end("Stopped", SampleProcess::stop);
             case "d" -> disturb(Fault.SLOW, "answers slowly");
-            case "f" -> disturb(Fault.FAILING, "answers with status 500");
+            case "f" -> {
+                disturb(Fault.FAILING, "answers with status 500");
+                system.orders().stream()
+                        .limit(1)
+                        .forEach(
+                                it ->
+                                        say(
+                                                "The page of orders itself shows whose calls fail: %s/actuator/gossip?service=orders",
+                                                it.url()));
+            }
             case "h" -> heal();
             case "n" -> {
                 say("Starting another instance ...");

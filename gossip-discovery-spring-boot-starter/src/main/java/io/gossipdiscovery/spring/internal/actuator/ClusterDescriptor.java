@@ -5,6 +5,7 @@ import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.CallStatistics;
 import io.gossipdiscovery.internal.catalog.ClientView;
+import io.gossipdiscovery.internal.report.CallGraph;
 import io.gossipdiscovery.internal.report.Explanation;
 import io.gossipdiscovery.internal.report.Explanation.Agreement;
 import io.gossipdiscovery.internal.report.Explanation.Status;
@@ -47,6 +48,7 @@ import java.util.stream.Stream;
  * @param calls statistics about this application's calls to each instance. They change with every
  *     call, so they are always included and do not affect {@code version}
  * @param settings versions and settings of all members, if the request asks for them
+ * @param callGraph who calls which service in the whole cluster, if the request asks for it
  */
 public record ClusterDescriptor(
         Instant time,
@@ -61,7 +63,8 @@ public record ClusterDescriptor(
         @Nullable List<EventDescriptor> events,
         @Nullable Map<String, Long> counters,
         List<FiguresDescriptor> calls,
-        @Nullable SettingsComparison settings)
+        @Nullable SettingsComparison settings,
+        @Nullable CallGraph callGraph)
         implements OperationResponseBody {
 
     /**
@@ -294,13 +297,15 @@ public record ClusterDescriptor(
             Instance first = member == null ? null : member.firstInstance().orElse(null);
             HistoryEntry.Kind kind = event.kind();
             boolean hasReason =
-                    kind == HistoryEntry.Kind.EJECTED || kind == HistoryEntry.Kind.OUTLIER;
+                    kind == HistoryEntry.Kind.EJECTED
+                            || kind == HistoryEntry.Kind.OUTLIER
+                            || kind == HistoryEntry.Kind.CALLS_FAILED;
             return new EventDescriptor(
                     event.at(),
                     kind,
                     member == null ? null : member.name(),
                     member == null ? null : member.id().address().toString(),
-                    first == null ? null : first.service(),
+                    first == null ? event.service() : first.service(),
                     first == null ? null : first.version(),
                     kind == HistoryEntry.Kind.RESTARTED ? event.detail() : null,
                     event.evidence(),

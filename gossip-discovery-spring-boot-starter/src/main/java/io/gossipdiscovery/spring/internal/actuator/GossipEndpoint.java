@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.report.CallGraph;
 import io.gossipdiscovery.internal.report.PrometheusTargets;
 import io.gossipdiscovery.internal.report.SettingsComparison;
 import io.gossipdiscovery.model.Address;
@@ -71,12 +72,20 @@ public final class GossipEndpoint {
      *     changed since, the response omits members, services, events and counters
      * @param settings whether to compare the settings of all members. Takes up to 2 s if some do
      *     not answer
+     * @param calls whether to ask the members who calls which service. Takes up to 2 s if some do
+     *     not answer, unless somebody has asked in the last seconds
      */
     @ReadOperation
     public @Nullable ClusterDescriptor report(
-            @Nullable String version, @Nullable Boolean settings) {
+            @Nullable String version, @Nullable Boolean settings, @Nullable Boolean calls) {
         return node.runningNode()
-                .map(running -> report(running, version, Boolean.TRUE.equals(settings)))
+                .map(
+                        running ->
+                                report(
+                                        running,
+                                        version,
+                                        Boolean.TRUE.equals(settings),
+                                        Boolean.TRUE.equals(calls)))
                 .orElse(null);
     }
 
@@ -105,7 +114,11 @@ public final class GossipEndpoint {
     }
 
     private ClusterDescriptor report(
-            RunningNode running, @Nullable String lastVersion, boolean comparesSettings) {
+            RunningNode running,
+            @Nullable String lastVersion,
+            boolean comparesSettings,
+            boolean asksForCalls) {
+        CallGraph graph = asksForCalls ? running.diagnostics().callGraph().join() : null;
         SettingsComparison settings =
                 comparesSettings
                         ? running.diagnostics().compareSettings(ANSWER_TIMEOUT).join()
@@ -126,7 +139,7 @@ public final class GossipEndpoint {
         if (version.equals(lastVersion)) {
             return new ClusterDescriptor(
                     now, version, cluster, self, problems, null, null, null, null, null, null,
-                    calls, settings);
+                    calls, settings, graph);
         }
 
         Map<String, List<InstanceDescriptor>> services = describer.services();
@@ -143,7 +156,8 @@ public final class GossipEndpoint {
                 EventDescriptor.listOf(running.diagnostics().history()),
                 running.diagnostics().counters(),
                 calls,
-                settings);
+                settings,
+                graph);
     }
 
     private static Optional<Address> address(RunningNode running, String text) {

@@ -52,7 +52,7 @@ class FailedNodeTest {
         assertThat(health.health().getDetails().get("reason"))
                 .asString()
                 .contains("OutOfMemoryError");
-        assertThat(stock.getBean(GossipEndpoint.class).report(null, null).self().failure())
+        assertThat(stock.getBean(GossipEndpoint.class).report(null, null, null).self().failure())
                 .isNotNull();
         faults.mayBind = true;
         await().atMost(Duration.ofSeconds(30))

@@ -233,7 +233,7 @@ class WhoGetsCallsTest {
     private List<String> shownAsCalled() {
         return caller
                 .getBean(GossipEndpoint.class)
-                .report(null, null)
+                .report(null, null, null)
                 .services()
                 .get(service)
                 .stream()

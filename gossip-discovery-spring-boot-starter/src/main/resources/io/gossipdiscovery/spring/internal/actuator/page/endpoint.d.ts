@@ -12,6 +12,16 @@ export interface CallDescriptor {
     reason: string;
 }
 
+export interface CallGraph {
+    time: Instant;
+    members: number;
+    asked: number;
+    missing: Missing[];
+    since: Instant;
+    edges: Edge[];
+    outages: Outage[];
+}
+
 export type Cause =
     | 'DEREGISTERED'
     | 'LEFT'
@@ -33,6 +43,7 @@ export interface ClusterDescriptor {
     counters?: Record<string, number>;
     calls: FiguresDescriptor[];
     settings?: SettingsComparison;
+    callGraph?: CallGraph;
 }
 
 export interface Detection {
@@ -48,6 +59,18 @@ export interface Difference {
     members: string[];
 }
 
+export interface Edge {
+    caller: string;
+    service: string;
+    members: number;
+    failingMembers: number;
+    calls: number;
+    failures: number;
+    millis: number;
+    lastCall: Instant;
+    faults: FaultyInstance[];
+}
+
 export interface EjectionDescriptor {
     since: Instant;
     failures: number;
@@ -58,15 +81,6 @@ export type Encryption =
     | 'ON'
     | 'OFF'
     | 'UNPROTECTED';
-
-export interface TerminationDescriptor {
-    name: string;
-    node: string;
-    started: Instant;
-    at: Instant;
-    cause: Cause;
-    evidence?: FailureEvidence;
-}
 
 export interface EventDescriptor {
     at: Instant;
@@ -119,6 +133,13 @@ export type FailureEvidence =
     | 'FROZEN'
     | 'CONNECTION_REFUSED';
 
+export interface FaultyInstance {
+    host: string;
+    port: number;
+    fault: InstanceFault;
+    why: string;
+}
+
 export interface FiguresDescriptor {
     service: string;
     id: string;
@@ -137,6 +158,12 @@ export type FiguresState =
     | 'FAILING'
     | 'SLOW';
 
+export type Gap =
+    | 'SILENT'
+    | 'TOO_OLD'
+    | 'INVALID'
+    | 'TRUNCATED';
+
 export type HistoryEntryKind =
     | 'STARTED'
     | 'JOINED'
@@ -150,6 +177,8 @@ export type HistoryEntryKind =
     | 'STATUS'
     | 'EJECTED'
     | 'OUTLIER'
+    | 'CALLS_FAILED'
+    | 'CALLS_RECOVERED'
     | 'PUBLISHED'
     | 'DISAGREED'
     | 'AGREED'
@@ -182,6 +211,16 @@ export interface InstanceDescriptor {
     ended?: TerminationDescriptor;
     registrar?: RegistrarDescriptor;
 }
+
+export type InstanceFault =
+    | 'FAILING'
+    | 'FAILING_OUTLIER'
+    | 'SLOW_OUTLIER'
+    | 'REFUSED'
+    | 'TIMED_OUT'
+    | 'UNKNOWN_HOST'
+    | 'TLS'
+    | 'BROKEN';
 
 export type InstanceState =
     | 'UP'
@@ -248,6 +287,19 @@ export interface Minutes {
     retried: number[];
     failed: number[];
     bytes: number[];
+}
+
+export interface Missing {
+    member: string;
+    application: string;
+    gap: Gap;
+}
+
+export interface Outage {
+    service: string;
+    callers: string[];
+    indirectCallers: string[];
+    detail: string;
 }
 
 export interface Problem {
@@ -387,3 +439,12 @@ export type TcpAnswer =
     | 'REFUSED'
     | 'ACCEPTED'
     | 'NO_ANSWER';
+
+export interface TerminationDescriptor {
+    name: string;
+    node: string;
+    started: Instant;
+    at: Instant;
+    cause: Cause;
+    evidence?: FailureEvidence;
+}

@@ -25,16 +25,21 @@ const KEYS = [
  */
 let origin = null;
 
-/** @param {string} name */
-function showMember(name) {
-    origin = document.activeElement;
-    change({ shown: name, hint: undefined });
+/**
+ * Opens the panel of a member or of a service.
+ *
+ * @param {string} shown
+ * @param {string} service
+ */
+function openPanel(shown, service) {
+    origin = document.activeElement?.closest('aside') ? origin : document.activeElement;
+    change({ shown, service, hint: undefined });
     refreshExplanation();
     document.getElementById('panel-title')?.focus({ preventScroll: true });
 }
 
 function closePanel() {
-    change({ shown: '' });
+    change({ shown: '', service: '' });
     focusOn(origin?.isConnected ? origin : document.querySelector('.tile'));
 }
 
@@ -44,9 +49,10 @@ function closePanel() {
  * @type {Record<string, (value: string, target: HTMLElement) => void>}
  */
 const ACTIONS = {
-    show: showMember,
+    show: name => openPanel(name, ''),
+    service: name => openPanel('', name),
     query: query => {
-        change({ query });
+        change({ query, service: '' });
         scrollTo(0, 0);
     },
     fact: fact => change({ query: toggleFact(page.query, fact) }),
@@ -79,7 +85,7 @@ export function clicked(event) {
  * @param {HTMLElement} link
  */
 function openJson(link) {
-    const json = JSON.stringify(page.report, null, 2);
+    const json = JSON.stringify({ ...page.report, callGraph: page.callGraph }, null, 2);
     link.setAttribute('href', URL.createObjectURL(new Blob([json], { type: 'application/json' })));
 }
 
@@ -151,7 +157,7 @@ function escape(event) {
         change({ hint: undefined });
     } else if (closestTo(event, '[name=q]') && page.query) {
         change({ query: '' });
-    } else if (page.shown && !document.querySelector('dialog[open]')) {
+    } else if ((page.shown || page.service) && !document.querySelector('dialog[open]')) {
         closePanel();
     }
 }

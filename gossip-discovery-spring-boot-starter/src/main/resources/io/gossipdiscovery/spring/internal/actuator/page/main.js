@@ -2,7 +2,7 @@
 
 import { clicked, fieldChanged, keyPressed, pointerMoved, showHint } from './input.js';
 import { draw, page, readLocation } from './page.js';
-import { refresh } from './refresh.js';
+import { refresh, refreshCalls } from './refresh.js';
 
 document.addEventListener('click', clicked);
 document.addEventListener('keydown', keyPressed);
@@ -15,5 +15,6 @@ addEventListener('popstate', () => {
     Object.assign(page, readLocation());
     draw();
 });
+document.getElementById('blocked')?.remove();
 draw();
-refresh();
+refresh().then(refreshCalls);

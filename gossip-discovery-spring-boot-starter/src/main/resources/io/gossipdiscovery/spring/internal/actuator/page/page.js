@@ -13,11 +13,13 @@ import { elementUnderPointer } from './pointer.js';
 import { drawCalledLess } from './sections/called-less.js';
 import { drawComparison } from './sections/compare.js';
 import { drawCounts } from './sections/counts.js';
+import { drawFailingCalls } from './sections/failing-calls.js';
 import { drawLastHour } from './sections/last-hour.js';
 import { drawNotCalled } from './sections/not-called.js';
 import { drawPanel } from './sections/panel.js';
 import { drawProblems, searchProblems } from './sections/problems.js';
 import { drawSentence } from './sections/sentence.js';
+import { drawServicePanel } from './sections/service-panel.js';
 import { drawServices, drawTooltip, layoutFor } from './sections/services.js';
 import { drawSites } from './sections/sites.js';
 import { drawThisNode } from './sections/this-node.js';
@@ -42,12 +44,13 @@ export const page = {
     showsAllEntries: false,
 };
 
-/** Reads the state that a link carries: ?q=stock+zone:b&show=stock-7 */
+/** Reads the state that a link carries: ?q=stock+zone:b&show=stock-7, or ?service=stock */
 export function readLocation() {
     const parameters = new URLSearchParams(location.search);
     return {
         query: parameters.get('q') ?? '',
         shown: parameters.get('show') ?? '',
+        service: parameters.has('show') ? '' : (parameters.get('service') ?? ''),
     };
 }
 
@@ -57,7 +60,7 @@ export function readLocation() {
  * @param {boolean} isNewEntry
  */
 function writeLocation(isNewEntry) {
-    const state = Object.entries({ q: page.query, show: page.shown });
+    const state = Object.entries({ q: page.query, show: page.shown, service: page.service });
     const parameters = new URLSearchParams(state.filter(([, value]) => value));
     const url = parameters.size ? `?${parameters}`.replaceAll('%3A', ':') : location.pathname;
     history[isNewEntry ? 'pushState' : 'replaceState'](null, '', url);
@@ -75,8 +78,9 @@ export function change(changes) {
         places.clear();
         page.layout = undefined;
     }
-    if (page.query !== before.query || page.shown !== before.shown) {
-        writeLocation(page.shown !== before.shown);
+    const isOtherPanel = page.shown !== before.shown || page.service !== before.service;
+    if (page.query !== before.query || isOtherPanel) {
+        writeLocation(isOtherPanel);
     }
     draw();
 }
@@ -110,6 +114,7 @@ export function createView() {
     const absent = findAbsent(cluster, query);
     const sites = findSites(cluster, query);
     const rollouts = findRollouts(cluster, instances, now);
+    const found = new Set([...instances.map(it => it.service), ...absent.map(it => it.name)].map(it => it.toLowerCase()));
     if (!page.layout || !page.isPointerOverTiles) {
         page.layout = layoutFor(instances, absent);
     }
@@ -123,6 +128,7 @@ export function createView() {
         absent,
         sites,
         problems: query ? searchProblems(report.problems, { instances, absent, sites }) : report.problems,
+        outages: (page.callGraph?.outages ?? []).filter(it => !query || found.has(it.service.toLowerCase())),
         rollouts,
         entries: listEntries(cluster, query ? { instances, absent } : undefined, rollouts, now),
     };
@@ -153,9 +159,10 @@ function drawWaiting() {
 /** @param {View} view */
 function drawPage(view) {
     const isNarrow = layoutFor(view.cluster.instances, view.cluster.absent) === 'few';
-    const isCovered = Boolean(view.shown) && matchMedia('(max-width: 735px)').matches;
+    const hasPanel = Boolean(view.shown || view.service);
+    const isCovered = hasPanel && matchMedia('(max-width: 735px)').matches;
     const hasServices = view.instances.length + view.absent.length > 0;
-    const classes = ['left', isNarrow && 'narrow', view.shown && 'beside-panel'];
+    const classes = ['left', isNarrow && 'narrow', hasPanel && 'beside-panel'];
     return html`
         <div class=${classes.filter(Boolean).join(' ')} inert=${isCovered}>
             ${drawHeader(view)}
@@ -163,6 +170,7 @@ function drawPage(view) {
                 ${drawSentence(view)}
                 ${drawCounts(view)}
                 ${drawProblems(view)}
+                ${drawFailingCalls(view)}
                 ${hasServices && drawServices(view)}
                 ${drawSites(view)}
                 ${hasServices && html`
@@ -181,7 +189,8 @@ function drawPage(view) {
                 <span><button class="link" data-keys>Keys</button> <kbd>?</kbd></span>
             </footer>
         </div>
-        ${drawPanel(view)}`;
+        ${drawPanel(view)}
+        ${drawServicePanel(view)}`;
 }
 
 /** @param {View} view */

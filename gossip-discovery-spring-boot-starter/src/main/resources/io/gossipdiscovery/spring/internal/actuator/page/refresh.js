@@ -1,5 +1,6 @@
 /* Requests to the endpoint: once a second while the page is visible. */
 
+import { faultsVersion } from './facts/call-graph.js';
 import { setCalls } from './facts/calls.js';
 import { readCluster } from './facts/cluster.js';
 import { SECOND } from './facts/text.js';
@@ -13,6 +14,9 @@ const TIMEOUT = 5 * SECOND;
 
 /** An open explanation is read again after this time, or if something has changed. */
 const EXPLANATION_AGE = 5 * SECOND;
+
+/** The node asks the members for their calls every three seconds at most. */
+const CALLS_INTERVAL = 2 * SECOND;
 
 /** @type {number | undefined} */
 let timer;
@@ -75,11 +79,27 @@ export async function refresh() {
 function receive(answer) {
     const sites = answer.members ? answer.sites : page.report?.sites;
     const report = /** @type {Report} */ ({ ...page.report, ...answer, sites }); // the first answer has all fields
-    const cluster = answer.members || page.cluster?.hasNewcomers ? readCluster(report) : page.cluster;
+    const cluster = answer.members || page.cluster?.hasNewcomers ? readCluster(report, page.callGraph) : page.cluster;
     if (cluster) {
         setCalls(cluster, answer.calls);
     }
     change({ report, cluster, receivedAt: performance.now(), failedSince: undefined, failure: '' });
+}
+
+/** Reads the calls of all members again and again. This has its own request, because it may wait for a slow member. */
+export async function refreshCalls() {
+    const version = page.report?.version;
+    if (version && !document.hidden) {
+        const answer = await askReport(`?calls=true&version=${encodeURIComponent(version)}`).catch(() => undefined);
+        const { report } = page;
+        const callGraph = answer?.callGraph;
+        if (report && faultsVersion(callGraph) !== faultsVersion(page.callGraph)) {
+            page.cluster = readCluster(report, callGraph);
+            setCalls(page.cluster, report.calls);
+        }
+        change({ callGraph });
+    }
+    setTimeout(refreshCalls, CALLS_INTERVAL);
 }
 
 /** Reads the open explanation again if it is old, and draws the page with it. */

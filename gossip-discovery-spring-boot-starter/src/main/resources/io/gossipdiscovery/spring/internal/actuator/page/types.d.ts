@@ -13,7 +13,7 @@ export interface Member extends Omit<json.MemberDescriptor, 'started' | 'since' 
 }
 
 /** The states that an instance itself can have. A suspect is shown as frozen if its member is. */
-export type ShownState = Exclude<json.InstanceState, 'NO_PORT' | 'FILTERED' | 'STANDBY' | 'SITE_DRAINED' | 'FAILING'> | 'FROZEN';
+export type ShownState = Exclude<json.InstanceState, 'NO_PORT' | 'FILTERED' | 'STANDBY' | 'SITE_DRAINED'> | 'FROZEN';
 
 export interface Instance extends Omit<json.InstanceDescriptor, 'since' | 'state'> {
     state: ShownState;
@@ -28,8 +28,21 @@ export interface Instance extends Omit<json.InstanceDescriptor, 'since' | 'state
     started: number;
     since?: number;
     isLatest: boolean; // whether it has the latest version of its service
-    calls?: json.FiguresDescriptor; // if this application calls its service
+    calls?: OwnCalls; // if this application calls its service
+    faults: ReportedFault[]; // what its callers in the whole cluster report
     text?: string; // what the search looks at
+}
+
+export interface ReportedFault extends json.FaultyInstance {
+    caller: string;
+    service: string;
+    lastCall: number;
+}
+
+/** The calls of this application to one instance. */
+export interface OwnCalls extends json.FiguresDescriptor {
+    caller: string;
+    isHandful: boolean; // whether its service has had too few calls for a percentage
 }
 
 /** A service without a running instance. */
@@ -161,6 +174,8 @@ export interface Settings {
 export interface Page {
     query: string;
     shown: string; // the member in the panel
+    service: string; // the service in the panel. At most one of the two is set
+    callGraph?: json.CallGraph; // absent until the members have answered
     report?: Report; // the latest answer of the endpoint
     cluster?: Cluster;
     receivedAt: number; // when the answer came, on the clock of the browser
@@ -185,6 +200,7 @@ export interface View extends Page {
     absent: AbsentService[]; // those that match the query
     sites: json.SiteDescriptor[]; // those that match the query, with the imports that do
     problems: json.Problem[]; // those of the services, sites and members that match the query
+    outages: json.Outage[]; // those of the services that match the query
     rollouts: Rollout[];
     entries: Entry[];
 }

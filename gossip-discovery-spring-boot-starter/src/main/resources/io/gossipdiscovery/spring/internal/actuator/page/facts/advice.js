@@ -19,6 +19,9 @@ export function whoIsAffected(it, cluster, calls) {
     if (it.state === 'OUTLIER') {
         return `This application prefers the other instances of ${it.service}, but still sends some calls to this one.`;
     }
+    if (it.state === 'FAILING') {
+        return `The calls from ${listOf([...new Set(it.faults.map(fault => fault.caller))])}.`;
+    }
     const all = cluster.instances.filter(other => other.service === it.service);
     const nearby = all.filter(other => other.zone === it.zone);
     const left = callable(nearby).length;
@@ -94,6 +97,8 @@ function likelyCause(it, cluster) {
             return it.calls?.state === 'SLOW'
                 ? `*Threads, CPU and garbage collection of ${it.label}*, and what it waits for. The member itself replies.`
                 : `*The log of ${it.label}*, and its health: ${endpoint('health')}.`;
+        case 'FAILING':
+            return `*The log of ${it.label}*, and what it depends on. The member itself replies.`;
         case 'EJECTED':
             return `*The web server at ${it.endpoint}*, or a firewall before it. The member itself replies.`;
         case 'FLAPPING':

@@ -1,9 +1,10 @@
 /* What this application has seen of its own calls to an instance. */
 
-import { capitalize, exactDuration, SECOND } from './text.js';
+import { MIN_CALLS_FOR_PERCENTAGE, percentage } from './call-graph.js';
+import { capitalize, countOf, exactDuration, SECOND } from './text.js';
 
 /** @import { FiguresDescriptor } from '../endpoint.js' */
-/** @import { Cluster, Instance } from '../types.js' */
+/** @import { Cluster, Instance, OwnCalls } from '../types.js' */
 
 /**
  * Attaches the latest call statistics to the instances. Every response contains them, even if nothing else has changed.
@@ -11,19 +12,25 @@ import { capitalize, exactDuration, SECOND } from './text.js';
  * @param {Cluster} cluster
  * @param {FiguresDescriptor[]} calls
  */
-export function setCalls({ instances }, calls) {
-    const byKey = new Map(calls.map(it => [`${it.service}/${it.id}/${it.node}`.toLowerCase(), it]));
+export function setCalls({ instances, self }, calls) {
+    const caller = self.services[0] ?? 'this node';
+    /** @type {Map<string, OwnCalls>} */
+    const byKey = new Map();
+    for (const all of Map.groupBy(calls, it => it.service).values()) {
+        const isHandful = all.reduce((sum, it) => sum + it.ended, 0) < MIN_CALLS_FOR_PERCENTAGE;
+        all.forEach(it => byKey.set(`${it.service}/${it.id}/${it.node}`.toLowerCase(), { ...it, caller, isHandful }));
+    }
     instances.forEach(it => (it.calls = byKey.get(it.key.toLowerCase())));
 }
 
 /**
- * Returns a text such as "33 % of calls, 40 ms, 2 of 50 failed".
+ * Returns a text such as "33 % of calls from shop, 40 ms, 2 of 20 failed".
  *
- * @param {FiguresDescriptor} calls
+ * @param {OwnCalls} calls
  */
-export function callsText({ share, millis, running, ended, failed }) {
+export function callsText({ caller, isHandful, share, millis, running, ended, failed }) {
     return [
-        `${share > 0 && share < 0.01 ? '<1' : Math.round(share * 100)} % of calls`,
+        isHandful ? `${countOf(ended, 'call')} from ${caller}` : `${percentage(share)} of calls from ${caller}`,
         millis && (millis < SECOND ? `${millis} ms` : exactDuration(millis)),
         ended && (failed ? `${failed} of ${ended} failed` : '0 failed'),
         running && `${running} running`,

@@ -1,9 +1,10 @@
 /* Turns the JSON of the endpoint into what the sections of the page need. */
 
+import { setFaults } from './call-graph.js';
 import { STATES } from './states.js';
 import { SECOND, toTime } from './text.js';
 
-/** @import { TerminationDescriptor, InstanceDescriptor, MemberDescriptor } from '../endpoint.js' */
+/** @import { CallGraph, InstanceDescriptor, MemberDescriptor, TerminationDescriptor } from '../endpoint.js' */
 /** @import { Cluster, Instance, Member, Report, Row, ShownState } from '../types.js' */
 
 /** The services of a new member may not have arrived yet. If none arrive within this time, it has none. */
@@ -13,9 +14,10 @@ const TIME_TO_ANNOUNCE = 10 * SECOND;
  * Joins members and instances, and converts their times to numbers.
  *
  * @param {Report} report
+ * @param {CallGraph} [callGraph]
  * @returns {Cluster}
  */
-export function readCluster(report) {
+export function readCluster(report, callGraph) {
     const members = report.members.filter(member => member.status !== 'LEFT').map(readMember);
     const byAddress = new Map(members.map(member => [member.address, member]));
     const memberAt = /** @param {string} address */ address => /** @type {Member} */ (byAddress.get(address));
@@ -33,6 +35,7 @@ export function readCluster(report) {
         ),
         ...callers.map(callerAsInstance),
     ];
+    setFaults(instances, callGraph);
     const services = Map.groupBy(instances, it => it.service);
     services.forEach(all => {
         markLatestVersion(all);
@@ -143,6 +146,7 @@ function readInstance(service, it, member) {
         region: member.labels.region ?? it.metadata.region ?? '',
         started: member.started,
         since: toTime(it.since),
+        faults: [],
         // This is a default that markLatestVersion corrects.
         isLatest: true,
         // This is a default that setLabels replaces.

@@ -10,6 +10,17 @@ import { countOf, exactDuration, listOf } from './text.js';
 /** @typedef {(names: string[]) => string} NameList */
 
 /**
+ * Returns the steps of the latest failure, without those of earlier ones from which the member has recovered.
+ *
+ * @param {Step[]} steps
+ */
+export function sinceLastRecovery(steps) {
+    const failure = steps.findLastIndex(step => ['NO_REPLY', 'SUSPECTED', 'DECLARED_DEAD'].includes(step.kind));
+    const recovery = steps.findLastIndex((step, i) => i < failure && ['REPLY', 'REFUTED'].includes(step.kind));
+    return steps.slice(recovery + 1);
+}
+
+/**
  * Returns how long the instance did not reply, was suspect, and was dead, for the bar above the steps.
  *
  * @param {Instance} it

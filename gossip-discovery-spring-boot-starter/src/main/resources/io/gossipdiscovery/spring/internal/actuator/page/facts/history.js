@@ -42,6 +42,8 @@ const EVENT_SHAPES = {
     FLAPPING: 'flapping',
     EJECTED: 'ejected',
     OUTLIER: 'outlier',
+    CALLS_FAILED: 'failing',
+    CALLS_RECOVERED: 'up',
     PUBLISHED: 'up',
     DISAGREED: 'differs',
     AGREED: 'up',
@@ -64,12 +66,13 @@ const EVENT_SHAPES = {
 export function listEntries(cluster, found, rollouts, now) {
     const { instances, absent } = found ?? cluster;
     const services = new Set(absent.map(it => it.name));
+    const running = new Set(instances.map(it => it.service));
     const names = new Set(instances.map(it => it.member.name));
     const ejected = new Set(instances.filter(it => it.state === 'EJECTED').map(it => it.member.name));
     const events = cluster.events
         .filter(event => event.at > now - HOUR)
         .filter(event => !['PAUSED', 'RECOVERED'].includes(event.kind) || (event.millis ?? 0) >= LONG_PAUSE)
-        .filter(event => !found || names.has(event.member ?? '') || services.has(event.service ?? ''))
+        .filter(({ member, service = '' }) => !found || (member ? names.has(member) : running.has(service)) || services.has(service))
         // Current ejections are already shown in the section "Not called now".
         .filter(event => event.kind !== 'EJECTED' || !ejected.has(event.member ?? ''))
         .filter(event => !rollouts.some(rollout => belongsTo(event, rollout)));
@@ -149,7 +152,8 @@ function describeEvents(events, cluster) {
         text: `${eventText(events[events.length - 1], cluster)}.`,
     };
     if (!first.member) {
-        return { ...entry, name: 'This node', show: cluster.self.name };
+        const { service } = first;
+        return service ? { ...entry, name: service, find: service } : { ...entry, name: 'This node', show: cluster.self.name };
     }
     return count === 1
         ? { ...entry, name: labelOf(cluster, first.member), show: first.member }
@@ -189,6 +193,10 @@ export function eventText(event, cluster) {
             return `${event.reason === 'REFUSED' ? 'refused' : 'failed'} calls from this application`;
         case 'OUTLIER':
             return `got fewer calls from this application: ${event.reason}`;
+        case 'CALLS_FAILED':
+            return `was seen failing calls. ${event.reason?.replace(/\.$/, '')}`;
+        case 'CALLS_RECOVERED':
+            return 'was no longer seen failing calls';
         case 'PUBLISHED':
             return `published the event ${event.published}`;
         case 'DISAGREED':

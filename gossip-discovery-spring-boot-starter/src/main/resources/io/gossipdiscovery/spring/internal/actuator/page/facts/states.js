@@ -1,5 +1,6 @@
 /** The states of an instance, with their labels, their icons and the explanations of why it gets no calls. */
 
+import { faultsText } from './call-graph.js';
 import { whyFewerCalls } from './calls.js';
 import { clock, clockWithSeconds, countOf, duration, listOf, MINUTE, numberWord, toTime } from './text.js';
 
@@ -18,6 +19,7 @@ export const STATES = {
     OUT_OF_SERVICE: { label: 'out of service', shape: 'out-of-service', isPlanned: true },
     UNKNOWN: { label: 'unknown status', shape: 'out-of-service', isPlanned: true },
     OUTLIER: { label: 'outlier', shape: 'outlier', isUp: true },
+    FAILING: { label: 'failing', shape: 'failing', isUp: true },
     OVERDUE: { label: 'overdue', shape: 'suspect' },
     UNCONFIRMED: { label: 'unconfirmed', shape: 'suspect' },
     SITE_DISCONNECTED: { label: 'disconnected', shape: 'suspect' },
@@ -76,7 +78,7 @@ export function reasonText(instances, now) {
     const [first] = instances;
     const isOne = instances.length === 1;
     if (first.callable && STATES[first.state].isUp) {
-        return whyFewerCalls(first);
+        return whyFewerCalls(first) || faultsText(first);
     }
     if (first.state === 'OVERDUE' && first.callable) {
         return `${stateReasonText(instances, now)} Gets calls until its lease expires.`;

@@ -2,7 +2,7 @@
 
 import { pageOf, whereToLook, whoIsAffected } from '../facts/advice.js';
 import { callsText } from '../facts/calls.js';
-import { describeDetection, findPhases } from '../facts/detection.js';
+import { describeDetection, findPhases, sinceLastRecovery } from '../facts/detection.js';
 import { eventText } from '../facts/history.js';
 import { registrarText, reasonText, shapeOf, STATES, stateText } from '../facts/states.js';
 import { clockWithSeconds, duration, exactDuration, SECOND } from '../facts/text.js';
@@ -33,6 +33,7 @@ export function drawPanel(view) {
                     ${phases.length > 0 && drawPhases(phases)}
                     ${drawSteps(steps)}`}
                 <p class="actions">
+                    ${it?.service && html`<button class="link" data-service=${it.service}>Callers of ${it.service}</button>`}
                     <button class="link" data-copy="text">Copy as text</button>
                     <button class="link" data-copy="link">Copy link</button>
                 </p>
@@ -59,9 +60,10 @@ function explain(view) {
     // The history of the node that registered an instance says nothing about the instance itself.
     const isAboutIt = view.explanation?.isFor === shown && !it.registrar;
     const explanation = isAboutIt ? view.explanation?.answer : undefined;
-    const steps = (explanation?.steps ?? [])
+    const all = (explanation?.steps ?? [])
         .filter(step => !step.earlier)
         .map(step => ({ ...step, at: Date.parse(step.at), millis: step.millis ?? 0, by: step.by ?? [] }));
+    const steps = STATES[it.state].isUp ? all : sinceLastRecovery(all);
     return {
         it,
         ...headline(it, steps, now),

@@ -1,11 +1,13 @@
 /* The top of the page: the most important fact with its effect on calls. */
 
+import { isSameName } from '../facts/call-graph.js';
 import { byService, callable, countMissing, labelOf } from '../facts/cluster.js';
 import { similarService } from '../facts/search.js';
 import { RECENT_DEATH, STATES, stateText } from '../facts/states.js';
 import { clock, clockWithSeconds, countOf, duration, listOf, SECOND } from '../facts/text.js';
 import { html } from '../lib/draw.js';
 import { outlierSentence } from './called-less.js';
+import { failingInstancesSentence, outageSentence } from './failing-calls.js';
 import { problemSentence } from './problems.js';
 import { failoverSentence, foundSitesSentence } from './sites.js';
 
@@ -108,26 +110,35 @@ function findTrouble(view) {
         failoverSentence(view) ??
         startingServices(view) ??
         outlierSentence(cluster, isLatest ? outliers : []) ??
+        failingInstancesSentence(view) ??
         failedInstances(cluster, dead, ['died at', 'are dead or down, the last at'], Math.max) ??
         failedInstances(cluster, notReplying, ['has not replied since', 'have not replied since'], Math.min)
     );
 }
 
 /**
- * Returns the sentence for the worst problem that affects the calls of this application. If a called service has no
- * instance, the page says so at once, and can add since when, which names are similar, or where calls go instead.
+ * Returns the sentence for the likely cause of the failing calls in the cluster, or else for the worst problem that
+ * affects the calls of this application. If a called service has no instance, the page says so at once, and can add since
+ * when, which names are similar, or where calls go instead.
  *
  * @param {View} view
  * @returns {Sentence | undefined}
  */
 function failingCalls(view) {
+    const [outage] = view.outages;
     const worst = view.problems.find(it => it.affectsCalls);
+    const subject = outage?.service ?? worst?.subject;
     /** @param {string} name */
     const isAbout = name =>
-        worst
-            ? name.toLowerCase() === worst.subject.toLowerCase()
+        subject
+            ? isSameName(name, subject)
             : view.absent.some(it => it.name === name && view.now - (it.failingSince ?? 0) < UNTIL_LISTED);
-    return alarm(unavailableServices(view, isAbout) ?? unknownServices(view, isAbout)) ?? problemSentence(worst);
+    const absence = alarm(unavailableServices(view, isAbout) ?? unknownServices(view, isAbout));
+    if (!outage) {
+        return absence ?? problemSentence(worst);
+    }
+    const isOwn = view.problems.some(it => it.kind === 'CALLS_FAIL' && isAbout(it.subject));
+    return absence ? { ...absence, effect: html`${absence.effect} ${outage.detail}` } : outageSentence(outage, isOwn);
 }
 
 /**

@@ -9,8 +9,7 @@ import { drawShape, html } from '../lib/draw.js';
 import { inPlaces, tileName } from './tiles.js';
 import { canTry } from './try-it.js';
 
-/** @import { FiguresDescriptor } from '../endpoint.js' */
-/** @import { AbsentService, Cluster, Instance, Row, View } from '../types.js' */
+/** @import { AbsentService, Cluster, Instance, OwnCalls, Row, View } from '../types.js' */
 
 /**
  * @param {View} view
@@ -37,7 +36,10 @@ function drawColumn(view, service, all) {
     const failover = view.cluster.failovers.get(service);
     return html`
         <div key=${service}>
-            <h3 class="service">${service || 'no service'} <small>${note}</small></h3>
+            <h3 class="service">
+                <button class=${service ? 'link' : 'plain'} data-service=${service} disabled=${!service}>${service || 'no service'}</button>${' '}
+                <small>${note}</small>
+            </h3>
             <ul class="large-tiles">
                 ${inPlaces(service, all, view.isPointerOverTiles).map(it => it && drawLargeTile(view, it))}
                 ${absent ? drawAbsent(absent) : failover && drawSign(failoverState(failover))}
@@ -80,11 +82,11 @@ function drawLargeTile({ cluster, now, shown }, it) {
 /**
  * Draws the instance's share of this application's calls as a bar, and its figures.
  *
- * @param {FiguresDescriptor} calls
+ * @param {OwnCalls} calls
  */
 function drawCalls(calls) {
     return html`
-        <span class="share"><span style=${{ width: `${calls.share * 100}%` }}></span></span>
+        <span class="share"><span style=${{ width: `${calls.isHandful ? 0 : calls.share * 100}%` }}></span></span>
         <small>${callsText(calls)}</small>`;
 }
 

@@ -91,7 +91,7 @@ function drawServiceName(service, all) {
     );
     const isRollout = versions.length > 1;
     return html`
-        <button class="plain" data-query=${service} disabled=${!service}>${service || 'no service'}</button>
+        <button class=${service ? 'link' : 'plain'} data-service=${service} disabled=${!service}>${service || 'no service'}</button>
         <small class=${isRollout ? 'only-dense' : ''}>
             ${all.length}${!isRollout && versions[0]?.[0] && html`<span class="version"> · ${versions[0][0]}</span>`}
         </small>

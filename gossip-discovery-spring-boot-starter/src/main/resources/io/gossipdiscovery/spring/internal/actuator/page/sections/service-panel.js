@@ -1,0 +1,112 @@
+/* The panel of a service: its callers on the left, and the services that it calls on the right. */
+
+import { edgeFigures, faultsText, gapsText, isSameName, knownSince, sampleText } from '../facts/call-graph.js';
+import { shapeOf, STATES } from '../facts/states.js';
+import { countOf } from '../facts/text.js';
+import { drawShape, html } from '../lib/draw.js';
+import { MAX_LINES } from './not-called.js';
+
+/** @import { CallGraph, Edge } from '../endpoint.js' */
+/** @import { Instance, View } from '../types.js' */
+
+/** @param {View} view */
+export function drawServicePanel(view) {
+    const { service, cluster, callGraph } = view;
+    if (!service) {
+        return null;
+    }
+    const instances = cluster.instances.filter(it => isSameName(it.service, service));
+    const outage = callGraph?.outages.find(it => isSameName(it.service, service));
+    const cause = callGraph?.outages.find(it => [...it.callers, ...it.indirectCallers].some(name => isSameName(name, service)));
+    const faulty = instances.filter(it => it.faults.length);
+    return html`
+        <aside aria-labelledby="panel-title">
+            <div>
+                <header>
+                    <span class="soft">Calls of the whole cluster</span>
+                    <button class="close" data-close><kbd>Esc</kbd> Close</button>
+                </header>
+                <h2 id="panel-title" tabindex="-1">${outage ? `Calls to ${service} fail.` : service}</h2>
+                <p class="soft">
+                    ${outage?.detail}${' '}
+                    ${cause && cause !== outage && html`Calls that it depends on fail. Look at ${drawLink(cause.service)} first.`}
+                </p>
+                ${callGraph ? drawPicture(view, callGraph, instances) : html`<p class="soft">Asking the members…</p>`}
+                ${faulty.length > 0 && html`
+                    <h3>What callers report</h3>
+                    <ul class="hints">
+                        ${faulty.slice(0, MAX_LINES).map(it => html`
+                            <li key=${it.key}>
+                                ${drawShape(shapeOf(it))}
+                                <span><button class="link" data-show=${it.name}>${it.label}</button> ${faultsText(it)}</span>
+                            </li>`)}
+                        ${faulty.length > MAX_LINES && html`<li class="soft">${faulty.length - MAX_LINES} more.</li>`}
+                    </ul>`}
+                <p class="actions">
+                    ${instances.length > 0 && html`<button class="link" data-query=${service}>Search for its instances</button>`}
+                    <button class="link" data-copy="link">Copy link</button>
+                </p>
+            </div>
+        </aside>`;
+}
+
+/** @param {string} service */
+function drawLink(service) {
+    return html`<button class="link" data-service=${service}>${service}</button>`;
+}
+
+/**
+ * @param {View} view
+ * @param {CallGraph} graph
+ * @param {Instance[]} instances
+ */
+function drawPicture({ service, now }, graph, instances) {
+    const callers = graph.edges.filter(it => isSameName(it.service, service));
+    const callees = graph.edges.filter(it => isSameName(it.caller, service));
+    const since = knownSince(graph, now);
+    const up = instances.filter(it => STATES[it.state].isUp).length;
+    return html`
+        <div class="topology">
+            <div class="callers">
+                <h3>Callers</h3>
+                ${drawArrows(callers, it => it.caller, now) || html`<p class="soft">No caller with the starter since ${since}.</p>`}
+            </div>
+            <div class=${callers.some(it => it.failingMembers) ? 'middle fails' : 'middle'}>
+                <b>${service}</b>
+                <small>${instances.length ? `${up} of ${instances.length} up` : 'no instance here'}</small>
+            </div>
+            <div class="callees">
+                <h3>It calls</h3>
+                ${drawArrows(callees, it => it.service, now) || html`<p class="soft">No call through the starter since ${since}.</p>`}
+            </div>
+        </div>
+        <p class="soft note">
+            ${gapsText(graph)} ${sampleText(graph)} Each arrow counts its caller's calls of the last 30 seconds. Clients of a
+            bridge and calls that bypass the load balancer are not shown.
+        </p>`;
+}
+
+/**
+ * Draws an arrow for each edge, the failing ones first.
+ *
+ * @param {Edge[]} edges
+ * @param {(edge: Edge) => string} nameOf returns the end of the arrow that is not the shown service
+ * @param {number} now
+ */
+function drawArrows(edges, nameOf, now) {
+    const sorted = edges.toSorted((a, b) => Number(!a.failingMembers) - Number(!b.failingMembers));
+    return edges.length > 0 && html`
+        <ul>
+            ${sorted.map(edge => {
+                const [rate, failed] = edgeFigures(edge, now);
+                return html`
+                    <li key=${nameOf(edge)} data-service=${nameOf(edge)} class=${edge.failingMembers ? 'fails' : edge.calls ? '' : 'idle'}>
+                        <button class="plain">${nameOf(edge)}</button>
+                        <span class="arrow">${edge.failingMembers > 0 && drawShape('failing')}</span>
+                        <small>${rate}</small>
+                        <small>${edge.failingMembers ? html`<b>${failed}</b>` : failed}</small>
+                        <small>${edge.members > 1 && `from ${countOf(edge.members, 'instance')}`}</small>
+                    </li>`;
+            })}
+        </ul>`;
+}
