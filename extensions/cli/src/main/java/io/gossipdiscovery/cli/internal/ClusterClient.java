@@ -115,7 +115,7 @@ public final class ClusterClient {
                     ? new ClusterView(
                             node,
                             reader.membersOfSeed(node),
-                            reader.querySeed(node, request).catalog())
+                            reader.requestFromSeed(node, request).catalog())
                     : new ClusterView(
                             node, reader.members(node), reader.request(node, request).catalog());
         } catch (NodeClient.VersionConflictException | NodeClient.WrongNodeException e) {

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.cli.internal.command;
 
+import io.gossipdiscovery.cli.internal.ClusterCalls;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.common.SimilarNames;
@@ -49,6 +50,14 @@ abstract class ClusterCommand implements Callable<Integer> {
             List<String> lines = new ArrayList<>(text);
             problems.forEach(it -> lines.add(it.text()));
             return new Answer(isYes && problems.isEmpty(), data, lines);
+        }
+
+        /** Returns a copy that reports the failing calls as problems, and says what is unknown. */
+        Answer with(ClusterCalls calls) {
+            Answer answer = with(calls.problems());
+            List<String> lines = new ArrayList<>(answer.text);
+            lines.addAll(calls.gaps());
+            return new Answer(answer.isYes, data, lines);
         }
 
         /** Creates an answer whose text and JSON output contain the same lines. */

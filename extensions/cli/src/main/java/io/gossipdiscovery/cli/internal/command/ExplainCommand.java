@@ -34,7 +34,8 @@ import java.util.stream.Stream;
         name = "explain",
         description = {
             "Says why a service gets no calls, or what happened to a node or instance.",
-            "The answer is yes if all nodes would call the service, or see the node alive."
+            "The answer is yes if all nodes would call the service and no calls to it",
+            "or from it fail, or if all nodes see the node alive."
         })
 final class ExplainCommand extends ClusterCommand {
     @Parameters(

@@ -2,6 +2,8 @@ package io.gossipdiscovery.cli.internal.command;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import com.google.gson.JsonPrimitive;
+import com.google.gson.JsonSerializer;
 
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.DefaultPort;
@@ -23,6 +25,7 @@ import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 import java.io.PrintWriter;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -54,6 +57,7 @@ import java.util.regex.Pattern;
         subcommands = {
             MembersCommand.class,
             ServicesCommand.class,
+            CallsCommand.class,
             SitesCommand.class,
             WatchCommand.class,
             ExplainCommand.class,
@@ -70,11 +74,19 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
 
     private static final int WRONG_USAGE = 2;
     private static final int NO_ANSWER = 3;
-    private static final Gson JSON = new GsonBuilder().disableHtmlEscaping().create();
+    private static final Gson JSON =
+            new GsonBuilder()
+                    .disableHtmlEscaping()
+                    .registerTypeAdapter(
+                            Instant.class,
+                            (JsonSerializer<Instant>)
+                                    (it, type, json) -> new JsonPrimitive(it.toString()))
+                    .create();
 
     /** Matches the table cells with a bad status, which are printed in red. */
     private static final Pattern PROBLEMS =
-            Pattern.compile("(?m)(?<=^|  )(dead|suspect|down|out of service|disconnected)(?=  |$)");
+            Pattern.compile(
+                    "(?m)(?<=^|  )(dead|suspect|down|out of service|disconnected|failing)(?=  |$)");
 
     /**
      * Matches an encryption key, so that error messages can hide a key that was passed as an

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.cli.internal.command;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.cli.internal.ClusterCalls;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.RecentlyTerminatedInstances;
@@ -39,6 +40,8 @@ final class ServiceExplanation {
     /** The instances that would get calls, but to which a caller could not connect. */
     private final List<Instance> unreachable;
 
+    private final ClusterCalls calls;
+
     ServiceExplanation(
             ClusterClient cluster,
             ClusterView view,
@@ -48,6 +51,7 @@ final class ServiceExplanation {
         this.service = service;
         this.view = view;
         this.recentlyTerminated = recentlyTerminated;
+        calls = ClusterCalls.of(cluster, view).around(service);
         ReadOnlyRequest.Selections request = new ReadOnlyRequest.Selections(Optional.of(service));
         selections =
                 cluster.ask(
@@ -91,10 +95,14 @@ final class ServiceExplanation {
         Table table =
                 ServicesCommand.table(view.catalog(), recentlyTerminated, List.of(service), true);
 
-        List<String> text = new ArrayList<>(headline(without));
+        List<String> text = new ArrayList<>();
+        calls.problems().forEach(it -> text.add(it.text()));
+        text.addAll(headline(without));
         ClusterView.failoverText(view.catalog(), service).ifPresent(text::add);
         text.addAll(table.text());
+        text.addAll(calls.faults());
         text.addAll(advice(isYes));
+        text.addAll(calls.gaps());
         if (!silent.isEmpty()) {
             text.add("Not checked, because they do not answer: " + Answer.names(silent));
         }
@@ -104,7 +112,8 @@ final class ServiceExplanation {
         data.put("nodesWithoutInstance", without);
         data.put("unreachable", unreachable.stream().map(Instance::id).toList());
         data.put("notAnswering", silent);
-        return new Answer(isYes, data, text);
+        data.put("outages", calls.graph().outages());
+        return new Answer(isYes && calls.problems().isEmpty(), data, text);
     }
 
     private boolean hasReachable(List<CatalogEntry> selection) {
@@ -140,6 +149,8 @@ final class ServiceExplanation {
         }
         if (!unreachable.isEmpty()) {
             text.add("Check the registered host and port, the firewalls and the certificate.");
+        } else if (!calls.problems().isEmpty()) {
+            text.add("See: calls " + calls.problems().get(0).subject());
         } else if (isYes) {
             text.add(
                     "If one application does not reach it, open /actuator/gossip there. It shows"

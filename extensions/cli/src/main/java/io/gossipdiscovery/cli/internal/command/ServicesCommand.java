@@ -4,12 +4,15 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Selection;
+import io.gossipdiscovery.cli.internal.ClusterCalls;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.RecentlyTerminatedInstances;
 import io.gossipdiscovery.cli.internal.Table;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.internal.report.TerminatedInstance;
+import io.gossipdiscovery.internal.report.TerminatedInstance.Cause;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
 
@@ -27,8 +30,9 @@ import java.util.SortedSet;
         description = {
             "Lists services and their instances, and says why an instance gets no calls.",
             "The answer is no if a service that existed in the last hour is down,",
-            "or if a bridge is full or keeps instances that may have ended.",
-            "With a name, the answer is yes if callers can use at least one instance.",
+            "if calls to one fail, or if a bridge is full or keeps instances that may have ended.",
+            "With a name, the answer is yes if callers can use at least one instance,",
+            "and no calls to it or from it fail.",
             "Failover to another site does not count."
         })
 final class ServicesCommand extends ClusterCommand {
@@ -57,7 +61,8 @@ final class ServicesCommand extends ClusterCommand {
         SortedSet<String> known = recentlyTerminated.services(view);
         if (service.isEmpty()) {
             return listAll(catalog, recentlyTerminated, known)
-                    .with(view.problems(PROBLEMS::contains));
+                    .with(view.problems(PROBLEMS::contains))
+                    .with(ClusterCalls.of(cluster, view));
         }
         if (!known.contains(service) && catalog.all(service).isEmpty()) {
             return Answer.unknown("No service is called " + service + ".", service, known);
@@ -65,7 +70,8 @@ final class ServicesCommand extends ClusterCommand {
         String name = known.contains(service) ? known.tailSet(service).first() : service;
         Answer list = list(catalog, recentlyTerminated, List.of(name), true);
         boolean isCalled = ClusterView.isCalledHere(catalog.select(service));
-        return new Answer(isCalled, list.data(), list.text());
+        return new Answer(isCalled, list.data(), list.text())
+                .with(ClusterCalls.of(cluster, view).around(name));
     }
 
     /**
@@ -112,8 +118,9 @@ final class ServicesCommand extends ClusterCommand {
     }
 
     /**
-     * Builds a table with a row for each instance. For a service that is down, the most recently
-     * stopped instances are added.
+     * Builds a table with a row for each instance. It adds the instances that have crashed and were
+     * not restarted, as the cluster page does. For a service that is down, it also adds those that
+     * were stopped.
      *
      * @param withRemote whether to add the instances of other sites to which a service can fail
      *     over
@@ -138,25 +145,40 @@ final class ServicesCommand extends ClusterCommand {
                         ClusterView.status(it),
                         called(selection, it));
             }
-            if (ClusterView.isDown(catalog, service)) {
-                for (TerminatedInstance it :
-                        recentlyTerminated.ofService(service).stream()
-                                .limit(MAX_TERMINATED)
-                                .toList()) {
-                    if (entries.stream()
-                            .noneMatch(kept -> kept.instance().key().equals(it.instance().key()))) {
-                        add(
-                                table,
-                                service,
-                                it.instance(),
-                                it.node().address().toString(),
-                                RecentlyTerminatedInstances.status(it),
-                                "no: it " + RecentlyTerminatedInstances.how(it));
-                    }
-                }
-            }
+            boolean isDown = ClusterView.isDown(catalog, service);
+            recentlyTerminated.ofService(service).stream()
+                    .filter(it -> isDown || hasCrashed(it, entries))
+                    .limit(MAX_TERMINATED)
+                    .filter(
+                            it ->
+                                    entries.stream()
+                                            .noneMatch(
+                                                    kept ->
+                                                            kept.instance()
+                                                                    .key()
+                                                                    .equals(it.instance().key())))
+                    .forEach(
+                            it ->
+                                    add(
+                                            table,
+                                            service,
+                                            it.instance(),
+                                            it.node().address().toString(),
+                                            RecentlyTerminatedInstances.status(it),
+                                            "no: it " + RecentlyTerminatedInstances.how(it)));
         }
         return table;
+    }
+
+    /** An instance counts as restarted if another one has its address or that of its node. */
+    private static boolean hasCrashed(TerminatedInstance gone, List<CatalogEntry> present) {
+        return (gone.cause() == Cause.DIED || gone.cause() == Cause.REPLACED)
+                && present.stream()
+                        .noneMatch(
+                                it ->
+                                        it.node().address().equals(gone.node().address())
+                                                || Target.of(it.instance())
+                                                        .equals(Target.of(gone.instance())));
     }
 
     private static String where(CatalogEntry entry) {

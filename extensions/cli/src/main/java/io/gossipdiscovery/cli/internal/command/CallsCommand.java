@@ -1,0 +1,119 @@
+package io.gossipdiscovery.cli.internal.command;
+
+import io.gossipdiscovery.cli.internal.ClusterCalls;
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterView;
+import io.gossipdiscovery.cli.internal.Table;
+import io.gossipdiscovery.internal.report.CallGraph;
+import io.gossipdiscovery.internal.report.CallGraph.Edge;
+import io.gossipdiscovery.internal.report.CallSurvey;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+@Command(
+        name = "calls",
+        description = {
+            "Lists which application calls which service, and whose calls fail.",
+            "Only calls through the load balancer of this library are known.",
+            "The answer is no if most calls of an application to a service fail."
+        })
+final class CallsCommand extends ClusterCommand {
+
+    /** The characters that could end a label of Mermaid, or begin markup in it. */
+    private static final Pattern SPECIAL = Pattern.compile("[^\\w .:/-]");
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "SERVICE",
+            description = "List only its callers and the services that it calls")
+    private String service = "";
+
+    @Option(names = "--mermaid", description = "Print a Mermaid flowchart")
+    private boolean isMermaid;
+
+    @Option(names = "--all", description = "Ask all nodes of a large cluster, instead of a sample")
+    private boolean asksAll;
+
+    @Override
+    Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
+        ClusterView view = cluster.view();
+        ClusterCalls all =
+                ClusterCalls.of(
+                        cluster, view, asksAll ? Integer.MAX_VALUE : CallSurvey.SAMPLE_SIZE);
+        ClusterCalls calls = service.isEmpty() ? all : all.around(service);
+        CallGraph graph = calls.graph();
+        if (!service.isEmpty()
+                && graph.edges().isEmpty()
+                && view.catalog().all(service).isEmpty()) {
+            return Answer.unknown(
+                    "No service is called " + service + ".", service, view.catalog().services());
+        }
+        if (isMermaid) {
+            return new Answer(graph.outages().isEmpty(), graph, mermaid(calls));
+        }
+        List<String> text =
+                new ArrayList<>(graph.edges().isEmpty() ? List.of() : table(graph).text());
+        if (graph.edges().stream()
+                .noneMatch(it -> service.isEmpty() || it.service().equalsIgnoreCase(service))) {
+            text.add(
+                    "No caller with the starter since "
+                            + graph.since().truncatedTo(ChronoUnit.SECONDS)
+                            + ".");
+        }
+        text.addAll(calls.faults());
+        return new Answer(true, graph, text).with(calls);
+    }
+
+    private static Table table(CallGraph graph) {
+        Table table =
+                new Table(
+                        "caller",
+                        "nodes",
+                        "service",
+                        "calls in 30 s",
+                        "failed",
+                        "duration",
+                        "last call",
+                        "status");
+        for (Edge it : graph.edges()) {
+            table.add(
+                    it.caller(),
+                    it.members(),
+                    it.service(),
+                    it.calls(),
+                    it.failures(),
+                    it.millis() == 0 ? "" : it.millis() + " ms",
+                    it.lastCall().truncatedTo(ChronoUnit.SECONDS),
+                    it.failingMembers() > 0 ? "failing" : "");
+        }
+        return table;
+    }
+
+    private static List<String> mermaid(ClusterCalls calls) {
+        List<String> lines = new ArrayList<>(List.of("flowchart LR"));
+        Map<String, String> ids = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (Edge it : calls.graph().edges()) {
+            String arrow = it.failingMembers() > 0 ? " -. failing .-> " : " --> ";
+            lines.add("    " + node(it.caller(), ids) + arrow + node(it.service(), ids));
+        }
+        calls.gaps().forEach(it -> lines.add("    %% " + it));
+        return lines;
+    }
+
+    /** A name cannot be the id of its node, because it may be a keyword such as {@code end}. */
+    private static String node(String name, Map<String, String> ids) {
+        ids.putIfAbsent(name, "n" + ids.size());
+        String label =
+                SPECIAL.matcher(name).replaceAll(it -> "#" + it.group().codePointAt(0) + ";");
+        return ids.get(name) + "[\"" + label + "\"]";
+    }
+}

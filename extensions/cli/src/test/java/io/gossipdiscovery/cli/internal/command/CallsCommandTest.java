@@ -1,0 +1,159 @@
+package io.gossipdiscovery.cli.internal.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+
+import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
+import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
+import io.gossipdiscovery.routing.Candidate;
+import io.gossipdiscovery.routing.Priority;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Calls from shop to orders and from orders to stock fail. Those from shop to cart work. */
+class CallsCommandTest {
+
+    private static final String KEY = EncryptionKey.generate();
+    private static final TestCluster cluster = new TestCluster(KEY);
+    private static final ScheduledExecutorService calls =
+            Executors.newSingleThreadScheduledExecutor();
+
+    @BeforeAll
+    static void start() {
+        RunningNode shop = cluster.start("shop", "");
+        RunningNode orders = cluster.start("orders", "");
+        cluster.start("stock", "");
+        cluster.start("cart", "");
+        cluster.kill(cluster.start("cart", ""));
+        keepCalling(shop, "orders", Outcome.TIMEOUT);
+        keepCalling(orders, "stock", Outcome.ERROR);
+        keepCalling(shop, "cart", Outcome.SUCCESS);
+        keepCalling(shop, "end\"]<b>", Outcome.DECLINED);
+        TestCluster.await(
+                () ->
+                        Stream.of(shop, orders)
+                                .noneMatch(it -> it.diagnostics().problems().isEmpty()));
+        TestCluster.await(() -> shop.catalog().all("cart").size() == 1);
+    }
+
+    /** Calls once a second, and has done so for the last 30 seconds. */
+    private static void keepCalling(RunningNode node, String service, Outcome outcome) {
+        Balancer<String> balancer =
+                new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
+        balancer.update(List.of(Candidate.of("10.0.0.1", Priority.HEALTHY)), System.nanoTime());
+        Consumer<Long> call = now -> balancer.start("10.0.0.1", now - 40_000_000).end(outcome, now);
+        for (int age = 30; age > 0; age--) {
+            call.accept(System.nanoTime() - TimeUnit.SECONDS.toNanos(age));
+        }
+        calls.scheduleAtFixedRate(() -> call.accept(System.nanoTime()), 0, 1, TimeUnit.SECONDS);
+        node.diagnostics().add(new NamedBalancer(service, balancer));
+    }
+
+    @AfterAll
+    static void stop() {
+        calls.shutdownNow();
+        cluster.close();
+    }
+
+    @Test
+    void aReadOnlyKeyShowsAllCallsAndTheLikelyCauseFirst() {
+        Result result = cluster.runWithKey(cluster.run("read-only-key").out().strip(), "calls");
+
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.out())
+                .containsPattern("orders +1 +stock +\\d+ +\\d+ +40 ms +2\\S+Z +failing")
+                .containsPattern("shop +1 +cart +\\d+ +0 +40 ms +2\\S+Z\\R")
+                .contains("stock at 10.0.0.1:80, called by orders: most calls to it fail.")
+                .containsSubsequence(
+                        "Calls to stock fail. This affects orders, and further up shop.",
+                        "Calls to orders fail.");
+    }
+
+    @Test
+    void aNameSelectsCallersAndCallees() {
+        assertThat(cluster.run("calls", "ORDERS").out())
+                .containsPattern("shop +1 +orders")
+                .containsPattern("orders +1 +stock")
+                .doesNotContain("cart");
+        assertThat(cluster.run("calls", "cart").code()).isZero();
+        assertThat(cluster.run("calls", "shop").out())
+                .contains("No caller with the starter since 2");
+        assertThat(cluster.run("calls", "stok").out()).contains("Did you mean stock?");
+    }
+
+    @Test
+    void jsonHasTheFieldsOfTheEndpoint() {
+        JsonObject graph =
+                JsonParser.parseString(cluster.run("calls", "--json").out()).getAsJsonObject();
+
+        assertThat(graph.getAsJsonArray("edges")).hasSize(4);
+        assertThat(
+                        graph.getAsJsonArray("outages")
+                                .get(0)
+                                .getAsJsonObject()
+                                .get("service")
+                                .getAsString())
+                .isEqualTo("stock");
+        assertThat(graph.get("since").getAsString()).endsWith("Z");
+    }
+
+    @Test
+    void mermaidEscapesNames() {
+        assertThat(cluster.run("calls", "--mermaid").out().lines())
+                .containsExactly(
+                        "flowchart LR",
+                        "    n0[\"orders\"] -. failing .-> n1[\"stock\"]",
+                        "    n2[\"shop\"] --> n3[\"cart\"]",
+                        "    n2[\"shop\"] --> n4[\"end#34;#93;#60;b#62;\"]",
+                        "    n2[\"shop\"] -. failing .-> n0[\"orders\"]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "services",
+                "services stock",
+                "services shop",
+                "explain stock",
+                "explain orders"
+            })
+    void otherCommandsReportFailingCalls(String command) {
+        Result result = cluster.run(command.split(" "));
+
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.out().lines().filter(it -> it.startsWith("Calls to")))
+                .first()
+                .asString()
+                .startsWith("Calls to stock fail.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"services cart", "explain cart"})
+    void aCrashedInstanceIsListedBesideItsRunningSibling(String command) {
+        Result result = cluster.run(command.split(" "));
+
+        assertThat(result.code()).isZero();
+        assertThat(result.out())
+                .containsPattern("cart-4 .* up ")
+                .containsPattern("cart-5 .* dead .* it died at");
+    }
+}
