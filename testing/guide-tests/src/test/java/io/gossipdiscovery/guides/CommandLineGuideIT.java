@@ -79,6 +79,26 @@ class CommandLineGuideIT extends GuideWalkthrough {
     }
 
     @Test
+    void theCommandShowsWhoCallsWhat() throws IOException {
+        String endpoint =
+                """
+                @RestController
+                record Calls(org.springframework.cloud.client.loadbalancer.LoadBalancerClient balancer) {
+                    @GetMapping("/call") String call() throws Exception { return balancer.execute("orders", it -> "called"); }
+                }
+                """;
+        ExampleCode.application("", endpoint)
+                .build(network, "shop.jar", Set.of(STARTER), "spring.application.name: shop");
+        Machine laptop = on("10.0.0.1");
+        laptop.start("java -jar shop.jar");
+        startService(laptop, "orders", 8081);
+        laptop.awaitOutput("curl -fsS localhost:8080/call", "called");
+
+        laptop.check(page.block("gossip calls shop"));
+        laptop.check(page.block("--mermaid"));
+    }
+
+    @Test
     void aReadOnlyKeyShowsARemoteCluster() {
         on("10.0.0.8")
                 .run(CREATE_KEY + "; gossip read-only-key --key-file cluster.key > read-only.key");

@@ -20,6 +20,7 @@ class OperateGuideIT extends GuideWalkthrough {
 
         machine.check(page.block("gossip/orders"));
         machine.check(page.block("health/gossip"));
+        machine.check(page.block("calls=true"));
 
         machine.run(page.block("OUT_OF_SERVICE"));
         machine.awaitOutput(text("gossip/orders"), "NOT_CALLABLE");
