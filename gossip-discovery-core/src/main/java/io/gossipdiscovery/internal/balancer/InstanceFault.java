@@ -19,7 +19,13 @@ public enum InstanceFault {
     }
 
     static InstanceFault of(ConnectionFailure failure) {
-        return valueOf(failure.name());
+        return switch (failure) {
+            case REFUSED -> REFUSED;
+            case TIMED_OUT -> TIMED_OUT;
+            case UNKNOWN_HOST -> UNKNOWN_HOST;
+            case TLS -> TLS;
+            case BROKEN -> BROKEN;
+        };
     }
 
     /** Returns a description for people. */

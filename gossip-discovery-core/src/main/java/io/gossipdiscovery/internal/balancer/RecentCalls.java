@@ -81,7 +81,22 @@ public final class RecentCalls {
      * @param averageMillis zero if no call had a duration
      * @param idleMillis the time since the latest call, however long ago that was
      */
-    public record Summary(int calls, int failures, long averageMillis, long idleMillis) {}
+    public record Summary(long calls, long failures, long averageMillis, long idleMillis) {
+
+        /** Returns the summary of these calls and others together. */
+        public Summary plus(Summary other) {
+            double weight = averageMillis == 0 ? 0 : calls;
+            double otherWeight = other.averageMillis == 0 ? 0 : other.calls;
+            double millis =
+                    (weight * averageMillis + otherWeight * other.averageMillis)
+                            / Math.max(1, weight + otherWeight);
+            return new Summary(
+                    calls + other.calls,
+                    failures + other.failures,
+                    Math.round(millis),
+                    Math.min(idleMillis, other.idleMillis));
+        }
+    }
 
     /** Adds a call. Its duration is zero if it found no instance, or if it was a stream. */
     synchronized void add(boolean hasFailed, long durationNanos, long nowNanos) {
@@ -124,8 +139,7 @@ public final class RecentCalls {
                                 1,
                                 TimeUnit.NANOSECONDS.toMillis(sum.durationNanos / sum.timedCalls));
         long idleMillis = TimeUnit.NANOSECONDS.toMillis(Math.max(0, nowNanos - last));
-        return Optional.of(
-                new Summary((int) sum.calls, (int) sum.failures, averageMillis, idleMillis));
+        return Optional.of(new Summary(sum.calls, sum.failures, averageMillis, idleMillis));
     }
 
     void markInUse(long nowNanos) {

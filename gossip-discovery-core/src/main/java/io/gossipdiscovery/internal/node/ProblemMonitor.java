@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.common.BackgroundLog;
-import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.internal.report.ProblemTracker;
 import io.gossipdiscovery.internal.report.history.History;
 import io.gossipdiscovery.model.ProblemKind;
@@ -49,21 +48,13 @@ final class ProblemMonitor {
         List<Problem> before = problems;
         problems = tracker.update(view.catalog(), view.membersWithProblems(), nowNanos);
         if (!problems.equals(before)) {
-            for (Problem it : missingIn(problems, before)) {
-                log.info("Problem ended: {}", it.summary());
-                record(it, false);
-            }
+            missingIn(problems, before).forEach(it -> log.info("Problem ended: {}", it.summary()));
             for (Problem it : missingIn(before, problems)) {
                 log.warn("Problem: {}", it.text());
-                record(it, true);
+                if (it.kind() == ProblemKind.CALLS_FAIL) {
+                    history.callsFail(it.subject(), "This affects this application.");
+                }
             }
-        }
-    }
-
-    private void record(Problem problem, boolean hasBegun) {
-        if (problem.kind() == ProblemKind.CALLS_FAIL) {
-            String detail = hasBegun ? "This affects this application." : null;
-            history.add(HistoryEntry.ofCalls(history.now(), hasBegun, problem.subject(), detail));
         }
     }
 

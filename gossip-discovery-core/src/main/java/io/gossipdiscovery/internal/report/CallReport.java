@@ -10,12 +10,12 @@ import io.gossipdiscovery.internal.swim.message.DropReason;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The services that one application calls. A node sends it only when it is asked.
  *
  * @param application the name of the application, or empty if the node does not know it
- * @param services one entry for each load balancer, so a name may occur several times
  * @param isTruncated whether a limit has cut off services or instances
  */
 public record CallReport(String application, List<Callee> services, boolean isTruncated) {
@@ -36,7 +36,14 @@ public record CallReport(String application, List<Callee> services, boolean isTr
      *
      * @param isFailing whether the caller has the problem {@code CALLS_FAIL} for it
      */
-    public record Callee(String service, Summary calls, boolean isFailing, List<Fault> faults) {}
+    public record Callee(String service, Summary calls, boolean isFailing, List<Fault> faults) {
+
+        Callee plus(Callee other) {
+            List<Fault> all =
+                    Stream.concat(faults.stream(), other.faults.stream()).distinct().toList();
+            return new Callee(service, calls.plus(other.calls), isFailing || other.isFailing, all);
+        }
+    }
 
     /** An instance that the caller avoids, or whose calls fail. */
     public record Fault(String host, int port, InstanceFault kind) {}
@@ -59,8 +66,8 @@ public record CallReport(String application, List<Callee> services, boolean isTr
         String service = text(codec, it.service);
         Summary calls =
                 new Summary(
-                        codec.count(it.calls.calls()),
-                        codec.count(it.calls.failures()),
+                        codec.count((int) it.calls.calls()),
+                        codec.count((int) it.calls.failures()),
                         codec.varint(it.calls.averageMillis()),
                         codec.varint(it.calls.idleMillis()));
         Codec.check(

@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.report;
 import static java.lang.String.CASE_INSENSITIVE_ORDER;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.balancer.RecentCalls;
 import io.gossipdiscovery.internal.report.CallGraph.Edge;
 import io.gossipdiscovery.internal.report.CallGraph.FaultyInstance;
 import io.gossipdiscovery.internal.report.CallGraph.Gap;
@@ -18,8 +17,10 @@ import io.gossipdiscovery.model.NodeId;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,18 +38,22 @@ public final class CallSurvey {
     /** How many members are asked, unless there are more applications. Each gets at least one. */
     public static final int SAMPLE_SIZE = 64;
 
+    /** The size of the sample even if there are more applications, some of which it then lacks. */
+    static final int MAX_SAMPLE_SIZE = 256;
+
     /** The maximum number of names in a sentence. It gives the number of the others. */
     private static final int MAX_NAMES = 4;
-
-    private record Call(NodeId node, Callee callee) {}
 
     private final int members;
     private final List<Member> sample;
     private final List<Missing> missing = new ArrayList<>();
 
-    /** The calls by application and service. */
-    private final Map<String, Map<String, List<Call>>> calls =
+    /** The calls by application, service and calling node. */
+    private final Map<String, Map<String, Map<NodeId, Callee>>> calls =
             new TreeMap<>(CASE_INSENSITIVE_ORDER);
+
+    /** The services that each application offers. */
+    private final Map<String, Set<String>> offered = new TreeMap<>(CASE_INSENSITIVE_ORDER);
 
     /** The earliest start of a responding member, by application. */
     private final Map<String, Instant> starts = new HashMap<>();
@@ -66,17 +71,17 @@ public final class CallSurvey {
                         .sorted(
                                 Comparator.comparing((Member it) -> it != all.get(0))
                                         .thenComparing(it -> !isReplying(it))
+                                        .thenComparing(it -> it.instances().isEmpty())
                                         .thenComparingLong(it -> it.id().generation()))
                         .toList();
         Map<String, Integer> counts = new TreeMap<>(CASE_INSENSITIVE_ORDER);
         Map<NodeId, Integer> turns = new HashMap<>();
-        running.forEach(
-                it -> turns.put(it.id(), counts.merge(serviceOf(it).orElse(""), 1, Integer::sum)));
+        running.forEach(it -> turns.put(it.id(), counts.merge(applicationOf(it), 1, Integer::sum)));
         members = running.size();
         sample =
                 running.stream()
                         .sorted(Comparator.comparing(it -> turns.get(it.id())))
-                        .limit(Math.max(sampleSize, counts.size()))
+                        .limit(Math.max(sampleSize, Math.min(counts.size(), MAX_SAMPLE_SIZE)))
                         .toList();
         sample.stream().filter(it -> !isReplying(it)).forEach(it -> add(it, Gap.SILENT));
     }
@@ -100,13 +105,18 @@ public final class CallSurvey {
         return member.firstInstance().map(Instance::service);
     }
 
+    /** Until a member without a service has responded, it counts as an application of its own. */
+    private static String applicationOf(Member member) {
+        return serviceOf(member).orElse(member.name());
+    }
+
     /** Returns the members to ask. The outcome for each must be passed to an {@code add} method. */
     public List<Member> toAsk() {
         return sample.stream().filter(CallSurvey::isReplying).toList();
     }
 
     public void add(Member member, Gap gap) {
-        missing.add(new Missing(member.name(), serviceOf(member).orElse(member.name()), gap));
+        missing.add(new Missing(member.name(), applicationOf(member), gap));
     }
 
     public void add(Member member, CallReport report) {
@@ -119,11 +129,16 @@ public final class CallSurvey {
         if (report.isTruncated()) {
             missing.add(new Missing(member.name(), application, Gap.TRUNCATED));
         }
+        member.instances()
+                .forEach(
+                        it ->
+                                offered.computeIfAbsent(application, any -> new TreeSet<>())
+                                        .add(it.service()));
         starts.merge(application, member.id().started(), (a, b) -> a.isBefore(b) ? a : b);
         for (Callee it : report.services()) {
             calls.computeIfAbsent(application, any -> new TreeMap<>(CASE_INSENSITIVE_ORDER))
-                    .computeIfAbsent(it.service(), any -> new ArrayList<>())
-                    .add(new Call(member.id(), it));
+                    .computeIfAbsent(it.service(), any -> new LinkedHashMap<>())
+                    .putIfAbsent(member.id(), it);
         }
     }
 
@@ -131,40 +146,24 @@ public final class CallSurvey {
         List<Edge> edges = new ArrayList<>();
         calls.forEach(
                 (caller, all) ->
-                        all.forEach((service, it) -> edges.add(edge(caller, service, it, now))));
+                        all.values().forEach(it -> edges.add(edge(caller, it.values(), now))));
         Instant since = starts.values().stream().max(Comparator.naturalOrder()).orElse(now);
         return new CallGraph(
                 now, members, sample.size(), List.copyOf(missing), since, edges, outages(edges));
     }
 
-    private static Edge edge(String caller, String service, List<Call> all, Instant now) {
-        List<RecentCalls.Summary> summaries = all.stream().map(it -> it.callee.calls()).toList();
-        List<RecentCalls.Summary> timed =
-                summaries.stream().filter(it -> it.averageMillis() > 0).toList();
-        double millis =
-                timed.stream().mapToDouble(it -> (double) it.averageMillis() * it.calls()).sum()
-                        / Math.max(1, timed.stream().mapToLong(RecentCalls.Summary::calls).sum());
+    private static Edge edge(String caller, Collection<Callee> ofMembers, Instant now) {
+        Callee sum = ofMembers.stream().reduce(Callee::plus).orElseThrow();
         return new Edge(
                 caller,
-                service,
-                (int) all.stream().map(Call::node).distinct().count(),
-                (int)
-                        all.stream()
-                                .filter(it -> it.callee.isFailing())
-                                .map(Call::node)
-                                .distinct()
-                                .count(),
-                summaries.stream().mapToLong(RecentCalls.Summary::calls).sum(),
-                summaries.stream().mapToLong(RecentCalls.Summary::failures).sum(),
-                Math.round(millis),
-                now.minusMillis(
-                        summaries.stream()
-                                .mapToLong(RecentCalls.Summary::idleMillis)
-                                .min()
-                                .orElse(0)),
-                all.stream()
-                        .flatMap(it -> it.callee.faults().stream())
-                        .distinct()
+                sum.service(),
+                ofMembers.size(),
+                (int) ofMembers.stream().filter(Callee::isFailing).count(),
+                sum.calls().calls(),
+                sum.calls().failures(),
+                sum.calls().averageMillis(),
+                now.minusMillis(sum.calls().idleMillis()),
+                sum.faults().stream()
                         .map(
                                 it ->
                                         new FaultyInstance(
@@ -177,7 +176,7 @@ public final class CallSurvey {
      * its failing callers and all that those affect, so the end of a chain comes before its links.
      * The services of a cycle tie.
      */
-    private static List<Outage> outages(List<Edge> edges) {
+    private List<Outage> outages(List<Edge> edges) {
         Map<String, List<Edge>> failing = new TreeMap<>(CASE_INSENSITIVE_ORDER);
         edges.stream()
                 .filter(it -> it.failingMembers() > 0)
@@ -198,7 +197,7 @@ public final class CallSurvey {
                         .count();
     }
 
-    private static Outage outage(String service, Map<String, List<Edge>> failing) {
+    private Outage outage(String service, Map<String, List<Edge>> failing) {
         List<Edge> direct = failing.getOrDefault(service, List.of());
         List<String> callers = direct.stream().map(Edge::caller).toList();
         Set<String> seen = new TreeSet<>(CASE_INSENSITIVE_ORDER);
@@ -206,10 +205,12 @@ public final class CallSurvey {
         seen.addAll(callers);
         List<String> indirect = new ArrayList<>();
         for (Queue<String> next = new ArrayDeque<>(callers); !next.isEmpty(); ) {
-            for (Edge it : failing.getOrDefault(next.remove(), List.of())) {
-                if (seen.add(it.caller())) {
-                    indirect.add(it.caller());
-                    next.add(it.caller());
+            for (String called : offered.getOrDefault(next.remove(), Set.of())) {
+                for (Edge it : failing.getOrDefault(called, List.of())) {
+                    if (seen.add(it.caller())) {
+                        indirect.add(it.caller());
+                        next.add(it.caller());
+                    }
                 }
             }
         }

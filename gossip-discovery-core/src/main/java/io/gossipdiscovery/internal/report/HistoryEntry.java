@@ -21,7 +21,7 @@ import java.util.Collections;
  * @param detail depends on {@code kind}: the previous application version (RESTARTED), the
  *     reporters and reason (DIED), the reason (EJECTED, OUTLIER), the event name (PUBLISHED) or who
  *     is affected (CALLS_FAILED); otherwise null
- * @param service the service whose calls have failed or recovered; otherwise null
+ * @param service the service whose calls have failed (CALLS_FAILED); otherwise null
  */
 public record HistoryEntry(
         Instant at,
@@ -67,10 +67,12 @@ public record HistoryEntry(
          * Recorded at most once per member in ten minutes.
          */
         OUTLIER,
-        /** This node has found that most calls of some application to a service fail. */
+        /**
+         * This node has found that most calls of some application to a service fail. Recorded at
+         * most once per service in ten minutes.
+         */
         CALLS_FAILED,
-        /** This node has found that those calls no longer fail. */
-        CALLS_RECOVERED,
+
         /** An application published an event. Recorded at most once per name in ten minutes. */
         PUBLISHED,
         /** The member's view of the cluster differs from this node's view. */
@@ -96,13 +98,6 @@ public record HistoryEntry(
     /** Creates an event without evidence, duration or detail. */
     public HistoryEntry(Instant at, Kind kind, @Nullable Member member) {
         this(at, kind, member, null, null, null, null);
-    }
-
-    /** Creates the event that calls to a service have begun to fail, or no longer do. */
-    public static HistoryEntry ofCalls(
-            Instant at, boolean areFailing, String service, @Nullable String detail) {
-        Kind kind = areFailing ? Kind.CALLS_FAILED : Kind.CALLS_RECOVERED;
-        return new HistoryEntry(at, kind, null, null, null, detail, service);
     }
 
     /** Returns a copy with the given failure evidence. */

@@ -5,7 +5,6 @@ import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.RecentCalls;
 import io.gossipdiscovery.internal.balancer.RecentCalls.Summary;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
-import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.internal.report.CallReport.Callee;
 import io.gossipdiscovery.internal.report.CallReport.Fault;
 import io.gossipdiscovery.model.ProblemKind;
@@ -13,10 +12,13 @@ import io.gossipdiscovery.model.ProblemKind;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -31,8 +33,11 @@ public final class OutgoingCalls {
 
     private final List<NamedBalancer> balancers;
 
-    /** A gRPC channel drops its balancers when it is idle, but its last call must stay known. */
-    private final Map<String, RecentCalls> closed = new LruMap<>(CallReport.MAX_SERVICES);
+    /**
+     * A gRPC channel drops its balancers when it is idle, but its last call must stay known. Beyond
+     * {@link CallReport#MAX_SERVICES}, the oldest is dropped.
+     */
+    private final Map<String, RecentCalls> closed = new ConcurrentHashMap<>();
 
     private volatile String application = "";
 
@@ -52,6 +57,13 @@ public final class OutgoingCalls {
         if (idleMillis(calls, nowNanos) < idleMillis(closed.get(gone.service()), nowNanos)) {
             closed.put(gone.service(), calls);
         }
+        if (closed.size() > CallReport.MAX_SERVICES) {
+            closed.values()
+                    .remove(
+                            Collections.max(
+                                    closed.values(),
+                                    Comparator.comparingLong(it -> idleMillis(it, nowNanos))));
+        }
     }
 
     private static long idleMillis(@Nullable RecentCalls calls, long nowNanos) {
@@ -61,7 +73,7 @@ public final class OutgoingCalls {
     }
 
     /** Returns the report, in which a service is failing if {@code problems} say so. */
-    public synchronized CallReport report(List<Problem> problems, long nowNanos) {
+    public CallReport report(List<Problem> problems, long nowNanos) {
         Set<String> failing =
                 problems.stream()
                         .filter(it -> it.kind() == ProblemKind.CALLS_FAIL)
@@ -91,10 +103,12 @@ public final class OutgoingCalls {
                                                         new Callee(
                                                                 service, calls, false,
                                                                 List.of()))));
+        Map<String, Callee> byService = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         // A gateway may take a name from an untrusted request.
-        all.removeIf(it -> it.service().isEmpty() || !CallReport.isName(it.service()));
-        all.sort(MOST_IMPORTANT_FIRST);
-        return withinLimits(all);
+        all.stream()
+                .filter(it -> !it.service().isEmpty() && CallReport.isName(it.service()))
+                .forEach(it -> byService.merge(it.service(), it, Callee::plus));
+        return withinLimits(byService.values().stream().sorted(MOST_IMPORTANT_FIRST).toList());
     }
 
     /** A balancer learns only from calls, so an idle one may not know that a fault has ended. */

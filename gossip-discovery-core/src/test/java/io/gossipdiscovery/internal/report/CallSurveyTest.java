@@ -80,18 +80,16 @@ class CallSurveyTest {
     @Test
     void theMembersOfAnApplicationShareOneEdge() {
         call("shop", new Callee("stock", new Summary(30, 30, 100, 5_000), true, List.of()));
-        call(
-                "shop",
-                new Callee("STOCK", new Summary(10, 0, 20, 1_000), false, List.of()),
-                new Callee("stock", new Summary(5, 0, 0, 9_000), false, List.of()));
+        call("shop", new Callee("STOCK", new Summary(10, 0, 20, 1_000), false, List.of()));
+        call("shop", new Callee("stock", new Summary(5, 0, 0, 9_000), false, List.of()));
 
         assertThat(graph().edges())
                 .containsExactly(
                         new Edge(
-                                "shop", "stock", 2, 1, 45, 30, 80, NOW.minusSeconds(1), List.of()));
+                                "shop", "stock", 3, 1, 45, 30, 80, NOW.minusSeconds(1), List.of()));
         assertThat(graph().outages())
                 .map(Outage::detail)
-                .containsExactly("This affects shop (1 of 2).");
+                .containsExactly("This affects shop (1 of 3).");
     }
 
     @ParameterizedTest
@@ -108,6 +106,25 @@ class CallSurveyTest {
         assertThat(sample.stream().map(it -> it.instances().get(0).service()).distinct())
                 .hasSize(applications);
         assertThat(graph().members()).isEqualTo(1000);
+    }
+
+    @Test
+    void theSampleHasALimitEvenIfEachMemberIsAnotherApplication() {
+        IntStream.range(0, 1000).forEach(it -> call("s" + it));
+
+        assertThat(survey().toAsk()).hasSize(CallSurvey.MAX_SAMPLE_SIZE);
+    }
+
+    @Test
+    void aChainLeadsThroughAnyServiceOfAnApplication() {
+        fail("shop", "admin");
+        fail("orders", "stock");
+        Member orders = members.get(1);
+        List<Instance> both =
+                List.of(orders.instances().get(0), Instance.of("admin", "admin", "10.0.0.2", 81));
+        members.set(1, orders.withMetadata(new NodeMetadata(2, new TreeMap<>(), both)));
+
+        assertThat(graph().outages()).map(Outage::service).containsExactly("stock", "admin");
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -119,15 +120,17 @@ final class Checks {
     }
 
     void run() {
+        Map<SimCaller, List<Problem>> responding = new LinkedHashMap<>();
         for (SimCaller caller : home.callers) {
             if (caller.process.isServing() && !caller.process.joinStatus().isJoining()) {
                 List<Problem> problems = caller.problems();
                 caller.services().forEach(it -> call(caller, it, problems));
                 checkReports(caller, problems);
-                if (world.now().toSeconds() % 10 == 0) {
-                    ReportedCalls.check(world, caller, problems);
-                }
+                responding.put(caller, problems);
             }
+        }
+        if (world.now().toSeconds() % 10 == 0) {
+            responding.keySet().forEach(it -> ReportedCalls.check(world, it.process, responding));
         }
         servingBridges().forEach(this::checkListing);
         checkHalfNetwork();
@@ -484,6 +487,39 @@ final class Checks {
                 caller.services().forEach(it -> checkCandidates(caller, it));
             }
         }
+    }
+
+    /**
+     * Returns whether a caller has several candidates whose machines have gone. It may blame its
+     * own network for that, in which case only the expiry removes them.
+     */
+    boolean hasSeveralSilentCandidates() {
+        return home.callers.stream()
+                .anyMatch(
+                        caller ->
+                                caller.services().stream()
+                                                .flatMap(
+                                                        it ->
+                                                                caller
+                                                                        .select(it)
+                                                                        .candidates()
+                                                                        .stream())
+                                                .map(
+                                                        it ->
+                                                                world.program(
+                                                                        it.instance()
+                                                                                .instance()
+                                                                                .host()))
+                                                .filter(
+                                                        it ->
+                                                                !it.isRunning()
+                                                                        && world.connect(
+                                                                                        caller.process
+                                                                                                .host,
+                                                                                        it.host())
+                                                                                == Result.NO_REPLY)
+                                                .count()
+                                        > 1);
     }
 
     private void checkCandidates(SimCaller caller, String name) {

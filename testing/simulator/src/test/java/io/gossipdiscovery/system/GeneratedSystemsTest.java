@@ -37,7 +37,7 @@ class GeneratedSystemsTest {
 
     /** Runs the seeds that have revealed a defect in longer searches. */
     @ParameterizedTest
-    @ValueSource(longs = {1394, 10081})
+    @ValueSource(longs = {1104, 1394, 10081})
     void earlierViolationsStayFixed(long seed) {
         noRuleIsBroken(seed);
     }

@@ -2,58 +2,70 @@ package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.RecentCalls;
-import io.gossipdiscovery.internal.report.CallGraph;
 import io.gossipdiscovery.internal.report.CallGraph.Edge;
 import io.gossipdiscovery.internal.report.CallReport;
 import io.gossipdiscovery.internal.report.CallSurvey;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;
 
-import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
-/** Checks that the call graph has exactly the calls that a caller has made. */
+/** Checks that a node's call graph has exactly the calls of the callers that it asks. */
 final class ReportedCalls {
 
     private ReportedCalls() {}
 
-    static void check(World world, SimCaller caller, List<Problem> problems) {
-        NodeProcess process = caller.process;
+    /** Checks the graph of a process, given the callers that would respond and their problems. */
+    static void check(World world, NodeProcess asking, Map<SimCaller, List<Problem>> callers) {
         CallSurvey survey =
-                new CallSurvey(process.members(), process.catalog(), CallSurvey.SAMPLE_SIZE);
-        for (Member it : survey.toAsk()) {
-            survey.add(
-                    it,
-                    it.id().equals(process.self()) ? caller.report(problems) : CallReport.EMPTY);
+                new CallSurvey(asking.members(), asking.catalog(), CallSurvey.SAMPLE_SIZE);
+        Map<String, SimCaller> asked = new HashMap<>();
+        for (Member member : survey.toAsk()) {
+            survey.add(member, CallReport.EMPTY);
+            callers.forEach(
+                    (caller, problems) -> {
+                        if (caller.process.self().equals(member.id())) {
+                            survey.add(member, caller.report(problems));
+                            asked.put(caller.process.host, caller);
+                        }
+                    });
         }
-        CallGraph graph = survey.toGraph(process.now());
-        List<String> shown = graph.edges().stream().map(Edge::service).toList();
-        List<String> failing =
-                problems.stream()
-                        .filter(it -> it.kind() == ProblemKind.CALLS_FAIL)
-                        .map(Problem::subject)
-                        .toList();
-        if (!Set.copyOf(shown).equals(caller.attempts.keySet())
-                || !graph.edges().stream().allMatch(it -> matches(it, caller, failing))) {
+        List<Edge> edges = survey.toGraph(asking.now()).edges();
+        int made = asked.values().stream().mapToInt(it -> it.attempts.size()).sum();
+        for (Edge edge : edges) {
+            SimCaller caller = asked.get(edge.caller());
+            if (caller == null || !matches(edge, caller, callers.getOrDefault(caller, List.of()))) {
+                throw world.violation(
+                        "%s shows %s, which does not match the calls".formatted(asking, edge));
+            }
+        }
+        if (edges.size() != made) {
             throw world.violation(
-                    "%s has called %s, and calls to %s fail, but the graph has %s"
-                            .formatted(process, caller.attempts, failing, graph.edges()));
+                    "%s shows %s, but there are %d edges".formatted(asking, edges, made));
         }
     }
 
     /**
      * Calls are counted in buckets of a second, so those at the edge of the window may be missing.
      */
-    private static boolean matches(Edge edge, SimCaller caller, List<String> failing) {
-        Deque<Long> times = caller.attempts.getOrDefault(edge.service(), new ArrayDeque<>());
+    private static boolean matches(Edge edge, SimCaller caller, List<Problem> problems) {
+        Deque<Long> times = caller.attempts.get(edge.service());
         long now = caller.process.nanoTime();
         long window = RecentCalls.SUMMARY_TIME.toNanos();
-        return edge.calls() <= times.stream().filter(it -> now - it < window).count()
+        boolean isFailing =
+                problems.stream()
+                        .anyMatch(
+                                it ->
+                                        it.kind() == ProblemKind.CALLS_FAIL
+                                                && it.subject().equals(edge.service()));
+        return times != null
+                && edge.calls() <= times.stream().filter(it -> now - it < window).count()
                 && edge.calls()
                         >= times.stream().filter(it -> now - it < window - 1_000_000_000).count()
-                && edge.failingMembers() > 0 == failing.contains(edge.service())
+                && edge.failingMembers() > 0 == isFailing
                 && edge.lastCall()
                         .equals(
                                 caller.process

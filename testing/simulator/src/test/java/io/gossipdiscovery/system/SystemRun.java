@@ -59,6 +59,9 @@ final class SystemRun {
             cancelVanishedClients();
         }
         runFor(Checks.ALL_CLEAR.plus(WARM_UP));
+        if (checks.hasSeveralSilentCandidates()) {
+            runFor(UnconfirmedInstances.EXPIRY.minus(Checks.ALL_CLEAR));
+        }
         checks.checkHealed();
         checks.checkHarmlessChecks();
         if (!home.linked.isEmpty() && world.random.nextBoolean()) {

@@ -124,7 +124,7 @@ public record ClusterCalls(CallGraph graph) {
         List<String> lines = new ArrayList<>();
         if (graph.asked() < graph.members()) {
             lines.add(
-                    "The calls are those of %s of %s nodes, with at least one of each application."
+                    "The calls are those of %s of %s nodes, spread evenly over the applications."
                             .formatted(graph.asked(), graph.members()));
         }
         for (Gap gap : Gap.values()) {

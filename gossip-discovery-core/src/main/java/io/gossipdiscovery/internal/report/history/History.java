@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -48,16 +49,14 @@ public final class History implements MemberListener {
 
     static final Duration REMEMBERED = Duration.ofHours(1);
 
-    /**
-     * An application event is recorded in the history at most once per event name in this interval.
-     */
-    private static final Duration PUBLISHED_INTERVAL = Duration.ofMinutes(10);
+    /** An application event, or failing calls to a service, are recorded once in this interval. */
+    private static final Duration REPEAT_INTERVAL = Duration.ofMinutes(10);
 
     /**
-     * Maximum number of application events that the event log records in ten minutes. More would
-     * crowd out its other entries.
+     * The maximum number of entries of each of these two kinds in that interval. More would crowd
+     * out the other entries.
      */
-    private static final int MAX_PUBLISHED = 32;
+    private static final int MAX_NAMES = 32;
 
     /** How long a peer's member list must differ from this node's before an event is recorded. */
     private static final Duration DISAGREES_AFTER = Duration.ofSeconds(10);
@@ -75,6 +74,7 @@ public final class History implements MemberListener {
     private final Map<Address, MemberHistory> members = new HashMap<>();
     private final Deque<HistoryEntry> events = new ArrayDeque<>();
     private final Map<String, Instant> published = new HashMap<>();
+    private final Map<String, Instant> failing = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final TerminatedInstances ended = new TerminatedInstances();
 
     NodeId self;
@@ -197,7 +197,7 @@ public final class History implements MemberListener {
                         .count();
     }
 
-    public Instant now() {
+    Instant now() {
         return clock.instant();
     }
 
@@ -336,12 +336,22 @@ public final class History implements MemberListener {
      */
     @Override
     public synchronized void eventReceived(UserEvent event) {
-        Instant first = now().minus(PUBLISHED_INTERVAL);
-        published.values().removeIf(at -> at.isBefore(first));
-        if (published.size() < MAX_PUBLISHED
-                && published.putIfAbsent(event.name(), now()) == null) {
+        if (isNews(published, event.name())) {
             add(event(Kind.PUBLISHED, event.publisher()).withDetail(event.name()));
         }
+    }
+
+    /** Records that calls to a service fail, with a sentence that says whom this affects. */
+    public synchronized void callsFail(String service, String detail) {
+        if (isNews(failing, service)) {
+            add(new HistoryEntry(now(), Kind.CALLS_FAILED, null, null, null, detail, service));
+        }
+    }
+
+    private boolean isNews(Map<String, Instant> recorded, String name) {
+        Instant first = now().minus(REPEAT_INTERVAL);
+        recorded.values().removeIf(at -> at.isBefore(first));
+        return recorded.size() < MAX_NAMES && recorded.putIfAbsent(name, now()) == null;
     }
 
     @Override

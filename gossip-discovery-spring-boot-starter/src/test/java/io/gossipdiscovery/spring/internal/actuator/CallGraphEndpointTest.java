@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.JsonPath;
 
+import io.gossipdiscovery.internal.report.SharedResult;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
 
@@ -19,9 +20,11 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -57,9 +60,29 @@ class CallGraphEndpointTest {
         load.scheduleWithFixedDelay(() -> call(gateway), 0, 100, TimeUnit.MILLISECONDS);
         await().atMost(LIMIT).until(() -> read(stock, "edges[?(@.calls > 0)].service").size() == 3);
 
+        List<Object> alarms = new CopyOnWriteArrayList<>();
+        var watch =
+                load.scheduleWithFixedDelay(
+                        () -> {
+                            alarms.addAll(read(gateway, "outages"));
+                            alarms.addAll(read(gateway, "edges[*].faults[*]"));
+                        },
+                        0,
+                        200,
+                        TimeUnit.MILLISECONDS);
         all.add(start("stock", ""));
         stock.close();
-        assertThat(all).allSatisfy(it -> assertThat(read(it, "outages")).isEmpty());
+        Instant restarted = Instant.now().plus(SharedResult.REFRESH);
+        await().atMost(LIMIT)
+                .until(
+                        () ->
+                                Instant.parse(
+                                                JsonPath.read(
+                                                        get(gateway, "?calls=true"),
+                                                        "$.callGraph.time"))
+                                        .isAfter(restarted));
+        assertThat(watch.cancel(false)).as("it has not failed").isTrue();
+        assertThat(alarms).as("alarms during a rolling restart").isEmpty();
 
         database = new CompletableFuture<>();
         for (ConfigurableApplicationContext it : all) {
@@ -79,7 +102,7 @@ class CallGraphEndpointTest {
                             JsonPath.<List<String>>read(
                                     get(it, ""),
                                     "$.events[?(@.service == 'stock' && @.kind =~ /CALLS_.*/)].kind"))
-                    .containsExactly("CALLS_FAILED", "CALLS_RECOVERED");
+                    .containsExactly("CALLS_FAILED");
         }
     }
 
@@ -99,6 +122,8 @@ class CallGraphEndpointTest {
                 .uri("http://127.0.0.1:{port}/actuator/health", Applications.port(shop))
                 .retrieve()
                 .toBodilessEntity();
+        assertThat(queries).hasValue(0);
+
         assertThat(read(shop, "missing[*].gap")).containsExactly("INVALID");
 
         assertThat(queries).hasValue(1);

@@ -55,7 +55,10 @@ final class CallsCommand extends ClusterCommand {
                 && graph.edges().isEmpty()
                 && view.catalog().all(service).isEmpty()) {
             return Answer.unknown(
-                    "No service is called " + service + ".", service, view.catalog().services());
+                            "No service is called " + service + ".",
+                            service,
+                            view.catalog().services())
+                    .with(calls);
         }
         if (isMermaid) {
             return new Answer(graph.outages().isEmpty(), graph, mermaid(calls));

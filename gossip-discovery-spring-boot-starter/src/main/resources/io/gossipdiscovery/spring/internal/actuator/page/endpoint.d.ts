@@ -178,7 +178,6 @@ export type HistoryEntryKind =
     | 'EJECTED'
     | 'OUTLIER'
     | 'CALLS_FAILED'
-    | 'CALLS_RECOVERED'
     | 'PUBLISHED'
     | 'DISAGREED'
     | 'AGREED'

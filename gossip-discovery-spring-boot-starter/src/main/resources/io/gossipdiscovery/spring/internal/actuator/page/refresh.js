@@ -18,6 +18,9 @@ const EXPLANATION_AGE = 5 * SECOND;
 /** The node asks the members for their calls every three seconds at most. */
 const CALLS_INTERVAL = 2 * SECOND;
 
+/** If the calls cannot be read, the page keeps the last ones for this time. */
+const CALLS_AGE = 15 * SECOND;
+
 /** @type {number | undefined} */
 let timer;
 
@@ -86,20 +89,25 @@ function receive(answer) {
     change({ report, cluster, receivedAt: performance.now(), failedSince: undefined, failure: '' });
 }
 
-/** Reads the calls of all members again and again. This has its own request, because it may wait for a slow member. */
-export async function refreshCalls() {
+/** The calls have a request of their own, because it may wait for a slow member. */
+async function refreshCalls() {
     const version = page.report?.version;
     if (version && !document.hidden) {
         const answer = await askReport(`?calls=true&version=${encodeURIComponent(version)}`).catch(() => undefined);
         const { report } = page;
-        const callGraph = answer?.callGraph;
+        const isRecent = nodeTime() - Date.parse(page.callGraph?.time ?? '') < CALLS_AGE;
+        const callGraph = answer?.callGraph ?? (isRecent ? page.callGraph : undefined);
         if (report && faultsVersion(callGraph) !== faultsVersion(page.callGraph)) {
             page.cluster = readCluster(report, callGraph);
             setCalls(page.cluster, report.calls);
         }
-        change({ callGraph });
+        change({ callGraph, areCallsUnknown: !callGraph });
     }
-    setTimeout(refreshCalls, CALLS_INTERVAL);
+}
+
+/** Reads the calls of all members again and again. */
+export function pollCalls() {
+    refreshCalls().finally(() => setTimeout(pollCalls, CALLS_INTERVAL));
 }
 
 /** Reads the open explanation again if it is old, and draws the page with it. */

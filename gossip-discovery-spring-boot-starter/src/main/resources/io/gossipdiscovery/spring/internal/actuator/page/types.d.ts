@@ -176,6 +176,7 @@ export interface Page {
     shown: string; // the member in the panel
     service: string; // the service in the panel. At most one of the two is set
     callGraph?: json.CallGraph; // absent until the members have answered
+    areCallsUnknown?: boolean; // whether the node has failed to ask them
     report?: Report; // the latest answer of the endpoint
     cluster?: Cluster;
     receivedAt: number; // when the answer came, on the clock of the browser

@@ -11,6 +11,8 @@ const WINDOW_SECONDS = 30;
 /** Fewer calls are given as numbers, because a percentage of them would mislead. */
 export const MIN_CALLS_FOR_PERCENTAGE = 20;
 
+export const UNKNOWN_CALLS = 'The calls of other applications are unknown, because this node could not ask for them.';
+
 /** @type {Record<Gap, string>} */
 const GAPS = {
     SILENT: 'did not answer',
@@ -134,5 +136,5 @@ export function gapsText({ missing }) {
  */
 export function sampleText({ asked, members }) {
     const sample = `${asked} of ${countOf(members, 'member')}`;
-    return asked < members ? `The figures count a sample of ${sample}, with at least one of each application.` : '';
+    return asked < members ? `The figures count a sample of ${sample}, spread evenly over the applications.` : '';
 }

@@ -43,7 +43,6 @@ const EVENT_SHAPES = {
     EJECTED: 'ejected',
     OUTLIER: 'outlier',
     CALLS_FAILED: 'failing',
-    CALLS_RECOVERED: 'up',
     PUBLISHED: 'up',
     DISAGREED: 'differs',
     AGREED: 'up',
@@ -195,8 +194,6 @@ export function eventText(event, cluster) {
             return `got fewer calls from this application: ${event.reason}`;
         case 'CALLS_FAILED':
             return `was seen failing calls. ${event.reason?.replace(/\.$/, '')}`;
-        case 'CALLS_RECOVERED':
-            return 'was no longer seen failing calls';
         case 'PUBLISHED':
             return `published the event ${event.published}`;
         case 'DISAGREED':

@@ -1,6 +1,6 @@
 /* The section "Failing calls", and the sentences about it. It shows what all callers report. */
 
-import { faultsText, gapsText } from '../facts/call-graph.js';
+import { faultsText, gapsText, UNKNOWN_CALLS } from '../facts/call-graph.js';
 import { drawShape, html } from '../lib/draw.js';
 import { MAX_LINES } from './not-called.js';
 
@@ -8,7 +8,7 @@ import { MAX_LINES } from './not-called.js';
 /** @import { Sentence, View } from '../types.js' */
 
 /** @param {View} view */
-export function drawFailingCalls({ outages, instances, callGraph }) {
+export function drawFailingCalls({ outages, instances, callGraph, areCallsUnknown }) {
     const services = new Set(outages.map(it => it.service.toLowerCase()));
     const lines = [
         ...outages.map(({ service, detail }) => ({ name: service, text: `Calls to it fail. ${detail}`, service, show: undefined })),
@@ -16,7 +16,7 @@ export function drawFailingCalls({ outages, instances, callGraph }) {
             .filter(it => it.state === 'FAILING' && !services.has(it.service.toLowerCase()))
             .map(it => ({ name: it.label, text: faultsText(it), service: undefined, show: it.name })),
     ];
-    const gaps = callGraph && gapsText(callGraph);
+    const gaps = callGraph ? gapsText(callGraph) : areCallsUnknown && UNKNOWN_CALLS;
     return html`
         ${lines.length > 0 && html`
             <section aria-labelledby="failing-calls">
@@ -53,7 +53,7 @@ export function failingInstancesSentence({ instances }) {
     const failing = instances.filter(it => it.state === 'FAILING');
     const [first] = failing;
     if (failing.length > 1) {
-        return { fact: `${failing.length} instances fail calls.`, effect: 'Their callers prefer other instances.' };
+        return { fact: `${failing.length} instances fail calls.`, effect: `One is ${first.label}. ${faultsText(first)}` };
     }
     return first && {
         fact: html`<button class="link" data-show=${first.name}>${first.label}</button> fails calls.`,

@@ -44,6 +44,7 @@ function findSentence(view) {
         (view.query ? searchResult(view) : undefined) ??
         alarm(cutOff(view)) ??
         findTrouble(view) ??
+        view.outages.map(it => outageSentence(it, false)).at(0) ??
         disagreement(view) ??
         problemSentence(view.problems[0]) ??
         rolloutProgress(view) ??
@@ -125,7 +126,8 @@ function findTrouble(view) {
  * @returns {Sentence | undefined}
  */
 function failingCalls(view) {
-    const [outage] = view.outages;
+    // Calls to a name that has never had an instance must not hide what has gone wrong since.
+    const outage = view.outages.find(it => it.indirectCallers.length || isKnown(view.cluster, it.service));
     const worst = view.problems.find(it => it.affectsCalls);
     const subject = outage?.service ?? worst?.subject;
     /** @param {string} name */
@@ -139,6 +141,14 @@ function failingCalls(view) {
     }
     const isOwn = view.problems.some(it => it.kind === 'CALLS_FAIL' && isAbout(it.subject));
     return absence ? { ...absence, effect: html`${absence.effect} ${outage.detail}` } : outageSentence(outage, isOwn);
+}
+
+/**
+ * @param {Cluster} cluster
+ * @param {string} service
+ */
+function isKnown({ services, sites }, service) {
+    return [...services, ...sites.flatMap(site => site.imports.map(it => it.name))].some(name => isSameName(name, service));
 }
 
 /**

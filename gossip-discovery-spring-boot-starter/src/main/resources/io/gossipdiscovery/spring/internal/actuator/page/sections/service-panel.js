@@ -1,6 +1,6 @@
 /* The panel of a service: its callers on the left, and the services that it calls on the right. */
 
-import { edgeFigures, faultsText, gapsText, isSameName, knownSince, sampleText } from '../facts/call-graph.js';
+import { edgeFigures, faultsText, gapsText, isSameName, knownSince, sampleText, UNKNOWN_CALLS } from '../facts/call-graph.js';
 import { shapeOf, STATES } from '../facts/states.js';
 import { countOf } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
@@ -31,7 +31,7 @@ export function drawServicePanel(view) {
                     ${outage?.detail}${' '}
                     ${cause && cause !== outage && html`Calls that it depends on fail. Look at ${drawLink(cause.service)} first.`}
                 </p>
-                ${callGraph ? drawPicture(view, callGraph, instances) : html`<p class="soft">Asking the members…</p>`}
+                ${callGraph ? drawPicture(view, callGraph, instances) : html`<p class="soft">${view.areCallsUnknown ? UNKNOWN_CALLS : 'Asking the members…'}</p>`}
                 ${faulty.length > 0 && html`
                     <h3>What callers report</h3>
                     <ul class="hints">
@@ -62,7 +62,9 @@ function drawLink(service) {
  */
 function drawPicture({ service, now }, graph, instances) {
     const callers = graph.edges.filter(it => isSameName(it.service, service));
-    const callees = graph.edges.filter(it => isSameName(it.caller, service));
+    // An application with several services calls under the name of its first one.
+    const applications = [service, ...new Set(instances.flatMap(it => it.member.services.slice(0, 1)))];
+    const callees = graph.edges.filter(it => applications.some(name => isSameName(it.caller, name)));
     const since = knownSince(graph, now);
     const up = instances.filter(it => STATES[it.state].isUp).length;
     return html`
