@@ -28,6 +28,8 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Chooses the members to ask for their {@link CallReport}, and merges the responses into a {@link
@@ -174,20 +176,30 @@ public final class CallSurvey {
     /**
      * Sorts the failing services by the number of applications that they affect. A service affects
      * its failing callers and all that those affect, so the end of a chain comes before its links.
-     * The services of a cycle tie.
+     * Ties are broken in the same way by all calls, because a link of a chain may not have failed
+     * yet, or may have recovered first.
      */
     private List<Outage> outages(List<Edge> edges) {
-        Map<String, List<Edge>> failing = new TreeMap<>(CASE_INSENSITIVE_ORDER);
-        edges.stream()
-                .filter(it -> it.failingMembers() > 0)
-                .forEach(
-                        it ->
-                                failing.computeIfAbsent(it.service(), any -> new ArrayList<>())
-                                        .add(it));
+        Map<String, List<Edge>> failing =
+                byService(edges.stream().filter(it -> it.failingMembers() > 0));
+        Map<String, List<Edge>> all = byService(edges.stream());
+        Map<String, Long> callers = new HashMap<>();
+        failing.keySet().forEach(it -> callers.put(it, affected(outage(it, all))));
         return failing.keySet().stream()
                 .map(service -> outage(service, failing))
-                .sorted(Comparator.comparingLong(it -> -affected(it)))
+                .sorted(
+                        Comparator.comparingLong(CallSurvey::affected)
+                                .thenComparing(it -> callers.get(it.service()))
+                                .reversed())
                 .toList();
+    }
+
+    private static Map<String, List<Edge>> byService(Stream<Edge> edges) {
+        return edges.collect(
+                Collectors.groupingBy(
+                        Edge::service,
+                        () -> new TreeMap<>(CASE_INSENSITIVE_ORDER),
+                        Collectors.toList()));
     }
 
     private static long affected(Outage outage) {

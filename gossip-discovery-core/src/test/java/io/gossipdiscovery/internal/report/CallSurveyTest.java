@@ -52,6 +52,15 @@ class CallSurveyTest {
     }
 
     @Test
+    void theEndOfAChainComesFirstAlthoughItsMiddleHasRecovered() {
+        fail("gateway", "shop");
+        call("shop", new Callee("orders", new Summary(9, 0, 1, 0), false, List.of()));
+        fail("orders", "stock");
+
+        assertThat(graph().outages()).map(Outage::service).containsExactly("stock", "shop");
+    }
+
+    @Test
     void inAnyGraphTheFirstOutageDependsOnNoFailingServiceOutsideItsCycle() {
         for (int seed = 1; seed <= 500; seed++) {
             Random random = new Random(seed);

@@ -31,7 +31,7 @@ class CallsOnThePageTest {
         cluster.awaitCallable(10);
         cluster.keepCallingFrom("shop-1", "cart", "cart-2");
         browser.open(cluster.url("/actuator/gossip"));
-        browser.await("h1:not(.alarm)", "cart-2 fails calls. For shop:");
+        browser.await("h1:not(.alarm)", "cart-2 fails calls. Seen from shop, it gets fewer calls");
         browser.await(".large-tiles [data-show='cart-2']:has([href='#failing'])", "failing");
 
         cluster.keepCallingFrom("shop-1", "orders", ".*");
@@ -40,7 +40,7 @@ class CallsOnThePageTest {
         cluster.keepCallingFrom("orders-1", "cart", "");
         browser.await("h1.alarm", "Calls to stock fail. This affects orders, and further up shop.");
         browser.await("main:not(:has(#problems)) .counts", "5 failing");
-        browser.await(".last-hour", "stock was seen failing calls. This affects orders");
+        browser.await(".last-hour", "stock failed the calls to it. This affects orders");
 
         browser.click("h1 [data-service='stock']");
         browser.await(".callers .fails", "100 % failed");

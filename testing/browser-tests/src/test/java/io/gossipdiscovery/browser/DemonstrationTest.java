@@ -51,6 +51,6 @@ class DemonstrationTest {
                 "calls failed or were declined; on the others");
         browser.click(".service [data-service='orders']");
         browser.await(".callers [data-service='shop']", "failed");
-        browser.await("aside .hints", "For shop: it gets fewer calls");
+        browser.await("aside .hints", "Seen from shop, it gets fewer calls");
     }
 }

@@ -24,7 +24,8 @@ import java.util.regex.Pattern;
         description = {
             "Lists which application calls which service, and whose calls fail.",
             "Only calls through the load balancer of this library are known.",
-            "The answer is no if most calls of an application to a service fail."
+            "The answer is no if most calls of an application to a service fail,",
+            "except with --mermaid. A status such as 404 is no failure."
         })
 final class CallsCommand extends ClusterCommand {
 
@@ -61,7 +62,7 @@ final class CallsCommand extends ClusterCommand {
                     .with(calls);
         }
         if (isMermaid) {
-            return new Answer(graph.outages().isEmpty(), graph, mermaid(calls));
+            return new Answer(true, graph, mermaid(calls));
         }
         List<String> text =
                 new ArrayList<>(graph.edges().isEmpty() ? List.of() : table(graph).text());
@@ -72,8 +73,10 @@ final class CallsCommand extends ClusterCommand {
                             + graph.since().truncatedTo(ChronoUnit.SECONDS)
                             + ".");
         }
+        calls.problems().forEach(it -> text.add(it.text()));
         text.addAll(calls.faults());
-        return new Answer(true, graph, text).with(calls);
+        text.addAll(calls.gaps());
+        return new Answer(graph.outages().isEmpty(), graph, text);
     }
 
     private static Table table(CallGraph graph) {

@@ -169,8 +169,8 @@ function drawPage(view) {
             <main>
                 ${drawSentence(view)}
                 ${drawCounts(view)}
-                ${drawProblems(view)}
                 ${drawFailingCalls(view)}
+                ${drawProblems(view)}
                 ${hasServices && drawServices(view)}
                 ${drawSites(view)}
                 ${hasServices && html`

@@ -69,13 +69,13 @@ export function faultsVersion(graph) {
 }
 
 /**
- * Says what the callers of an instance report, such as "For shop: most calls to it fail."
+ * Says what the callers of an instance report, such as "Seen from shop, most calls to it fail."
  *
  * @param {Instance} it
  */
 export function faultsText({ faults }) {
     return [...Map.groupBy(faults, it => it.why)]
-        .map(([why, all]) => `For ${listOf(all.map(it => it.caller))}: ${why}.`)
+        .map(([why, all]) => `Seen from ${listOf(all.map(it => it.caller))}, ${why}.`)
         .join(' ');
 }
 

@@ -31,7 +31,8 @@ export function setCalls({ instances, self }, calls) {
 export function callsText({ caller, isHandful, share, millis, running, ended, failed }) {
     return [
         isHandful ? `${countOf(ended, 'call')} from ${caller}` : `${percentage(share)} of calls from ${caller}`,
-        millis && (millis < SECOND ? `${millis} ms` : exactDuration(millis)),
+        // The duration is that of successful calls, so it would hide that most calls time out.
+        2 * failed <= ended && millis && (millis < SECOND ? `${millis} ms` : exactDuration(millis)),
         ended && (failed ? `${failed} of ${ended} failed` : '0 failed'),
         running && `${running} running`,
     ].filter(Boolean).join(', ');

@@ -193,7 +193,7 @@ export function eventText(event, cluster) {
         case 'OUTLIER':
             return `got fewer calls from this application: ${event.reason}`;
         case 'CALLS_FAILED':
-            return `was seen failing calls. ${event.reason?.replace(/\.$/, '')}`;
+            return `failed the calls to it. ${event.reason?.replace(/\.$/, '')}`;
         case 'PUBLISHED':
             return `published the event ${event.published}`;
         case 'DISAGREED':

@@ -20,7 +20,7 @@ export function drawFailingCalls({ outages, instances, callGraph, areCallsUnknow
     return html`
         ${lines.length > 0 && html`
             <section aria-labelledby="failing-calls">
-                <h2 id="failing-calls">Failing calls</h2>
+                <h2 id="failing-calls">Failing calls <small>in the whole cluster</small></h2>
                 <ul class="rows">
                     ${lines.slice(0, MAX_LINES).map(({ name, text, service, show }) => html`
                         <li key=${name} class="clickable" data-service=${service} data-show=${show}>

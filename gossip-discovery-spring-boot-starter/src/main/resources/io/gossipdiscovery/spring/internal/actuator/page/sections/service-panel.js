@@ -1,7 +1,7 @@
 /* The panel of a service: its callers on the left, and the services that it calls on the right. */
 
 import { edgeFigures, faultsText, gapsText, isSameName, knownSince, sampleText, UNKNOWN_CALLS } from '../facts/call-graph.js';
-import { shapeOf, STATES } from '../facts/states.js';
+import { shapeOf } from '../facts/states.js';
 import { countOf } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 import { MAX_LINES } from './not-called.js';
@@ -29,7 +29,7 @@ export function drawServicePanel(view) {
                 <h2 id="panel-title" tabindex="-1">${outage ? `Calls to ${service} fail.` : service}</h2>
                 <p class="soft">
                     ${outage?.detail}${' '}
-                    ${cause && cause !== outage && html`Calls that it depends on fail. Look at ${drawLink(cause.service)} first.`}
+                    ${cause && cause !== outage && html`Its own calls fail${outage && ' too'}. Look at ${drawLink(cause.service)} first.`}
                 </p>
                 ${callGraph ? drawPicture(view, callGraph, instances) : html`<p class="soft">${view.areCallsUnknown ? UNKNOWN_CALLS : 'Asking the members…'}</p>`}
                 ${faulty.length > 0 && html`
@@ -38,7 +38,7 @@ export function drawServicePanel(view) {
                         ${faulty.slice(0, MAX_LINES).map(it => html`
                             <li key=${it.key}>
                                 ${drawShape(shapeOf(it))}
-                                <span><button class="link" data-show=${it.name}>${it.label}</button> ${faultsText(it)}</span>
+                                <span><button class="link" data-show=${it.name}>${it.label}</button><br />${faultsText(it)}</span>
                             </li>`)}
                         ${faulty.length > MAX_LINES && html`<li class="soft">${faulty.length - MAX_LINES} more.</li>`}
                     </ul>`}
@@ -66,7 +66,7 @@ function drawPicture({ service, now }, graph, instances) {
     const applications = [service, ...new Set(instances.flatMap(it => it.member.services.slice(0, 1)))];
     const callees = graph.edges.filter(it => applications.some(name => isSameName(it.caller, name)));
     const since = knownSince(graph, now);
-    const up = instances.filter(it => STATES[it.state].isUp).length;
+    const running = instances.filter(it => it.state !== 'DEAD').length;
     return html`
         <div class="topology">
             <div class="callers">
@@ -75,7 +75,7 @@ function drawPicture({ service, now }, graph, instances) {
             </div>
             <div class=${callers.some(it => it.failingMembers) ? 'middle fails' : 'middle'}>
                 <b>${service}</b>
-                <small>${instances.length ? `${up} of ${instances.length} up` : 'no instance here'}</small>
+                <small>${running ? countOf(running, 'instance') : 'no instance here'}</small>
             </div>
             <div class="callees">
                 <h3>It calls</h3>
@@ -83,8 +83,8 @@ function drawPicture({ service, now }, graph, instances) {
             </div>
         </div>
         <p class="soft note">
-            ${gapsText(graph)} ${sampleText(graph)} Each arrow counts its caller's calls of the last 30 seconds. Clients of a
-            bridge and calls that bypass the load balancer are not shown.
+            ${gapsText(graph)} ${sampleText(graph)} Each arrow counts its caller's calls of the last 30 seconds. A status such
+            as 404 is no failure. Clients of a bridge and calls that bypass the load balancer are not shown.
         </p>`;
 }
 
