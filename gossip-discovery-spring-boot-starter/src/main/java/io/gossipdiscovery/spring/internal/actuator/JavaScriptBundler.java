@@ -26,9 +26,12 @@ final class JavaScriptBundler {
             Pattern.compile("(?m)^export ((?:const|function|async function) (\\w+))");
     private static final Pattern ANY_IMPORT_OR_EXPORT = Pattern.compile("(?m)^(im|ex)port\\b.*");
 
-    /** Matches a JSDoc comment on lines of its own, which is stripped from the bundle. */
-    private static final Pattern JSDOC =
-            Pattern.compile("(?m)^ */\\*\\*[^*]*+(?:\\*(?!/)[^*]*+)*+\\*/\\R");
+    /** Matches a comment on lines of its own, which is stripped from the bundle. */
+    private static final Pattern COMMENT =
+            Pattern.compile("(?m)^ *(?:/\\*[^*]*+(?:\\*(?!/)[^*]*+)*+\\*/|//.*)\\R");
+
+    /** Indentation is stripped too, so no template literal may depend on it. */
+    private static final Pattern INDENTATION = Pattern.compile("(?m)^ +");
 
     private final UnaryOperator<String> files;
     private final Set<String> started = new HashSet<>();
@@ -60,7 +63,7 @@ final class JavaScriptBundler {
         if (!started.add(module)) {
             throw new IllegalStateException(module + " is part of a cycle of imports");
         }
-        String source = JSDOC.matcher(files.apply(module)).replaceAll("");
+        String source = COMMENT.matcher(files.apply(module)).replaceAll("");
         String code = IMPORT.matcher(source).replaceAll(it -> addImport(module, it));
         String exports =
                 EXPORT.matcher(code)
@@ -77,7 +80,7 @@ final class JavaScriptBundler {
         }
         script.append(
                 "modules['%s'] = (() => {\n%s\nreturn { %s };\n})();\n"
-                        .formatted(module, code, exports));
+                        .formatted(module, INDENTATION.matcher(code).replaceAll(""), exports));
         finished.add(module);
     }
 

@@ -24,7 +24,7 @@ class ExternalInstancesTest {
             assertThat(cluster.run("members").out()).contains("gateway-1", "(1 external)");
             Result explained = cluster.run("explain", "127.0.0.9:5432");
             assertThat(explained.code()).isZero();
-            assertThat(explained.out()).contains("registered by", cluster.address(0).toString());
+            assertThat(explained.out()).contains("REGISTERED BY", cluster.address(0).toString());
 
             registrar.externalInstances().deregister(DB.key());
             TestCluster.await(() -> !registrar.diagnostics().terminatedInstances().isEmpty());
