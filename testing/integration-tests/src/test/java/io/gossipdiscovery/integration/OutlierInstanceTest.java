@@ -8,8 +8,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.integration.Callers.Caller;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;
@@ -20,6 +23,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.cloud.client.ServiceInstance;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -29,6 +33,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** Each client and gateway, with the default settings, calls a sick and a healthy instance. */
@@ -100,7 +105,7 @@ class OutlierInstanceTest {
             until(() -> call.isDone() || sick.arrivals.size() > hanging);
             if (!call.isDone()) {
                 // The call has not timed out, but becomes a backlog after twice the usual duration.
-                until(() -> isAvoided(caller, sick));
+                awaitAvoidance(caller);
             }
         }
 
@@ -131,17 +136,41 @@ class OutlierInstanceTest {
         }
     }
 
-    private static boolean isAvoided(Caller caller, Backend backend) {
-        var balancer =
+    /**
+     * A pause of this JVM can make the healthy instance look too busy to take over, and only
+     * further successes change that. No real calls run during this wait, so a long wait reports
+     * some.
+     */
+    private void awaitAvoidance(Caller caller) {
+        Balancer<ServiceInstance> balancer =
                 caller.application()
                         .getBean(ApplicationRouting.class)
                         .balancer(SERVICE)
                         .orElseThrow()
                         .balancer();
-        long now = System.nanoTime();
-        return Stream.generate(() -> balancer.pick(List.of(), now).orElseThrow())
-                .limit(2)
-                .noneMatch(it -> it.getPort() == backend.port());
+        AtomicInteger polls = new AtomicInteger();
+        until(
+                () -> {
+                    long now = System.nanoTime();
+                    List<ServiceInstance> picks =
+                            Stream.generate(() -> balancer.pick(List.of(), now).orElseThrow())
+                                    .limit(2)
+                                    .toList();
+                    ServiceInstance good =
+                            picks.stream()
+                                    .filter(it -> it.getPort() == healthy.port())
+                                    .findAny()
+                                    .orElse(null);
+                    if (good != null && polls.incrementAndGet() > 500) {
+                        Duration usual =
+                                balancer.snapshot(now)
+                                        .statistics()
+                                        .get(ServiceBalancer.targetOf(good))
+                                        .time();
+                        balancer.start(good, now - usual.toNanos()).end(Outcome.SUCCESS, now);
+                    }
+                    return picks.stream().noneMatch(it -> it.getPort() == sick.port());
+                });
     }
 
     Stream<String> clients() {

@@ -43,7 +43,8 @@ class JavaScriptBundlerTest {
 
     @Test
     void dropsCommentsAndIndentationButNoCodeBesideThem() {
-        String module = "/**\n * *A*\n */\n/** @type {B} */ (b).c();\n    /** D */\n/* E */\n  // F\n  d();";
+        String module =
+                "/**\n * *A*\n */\n/** @type {B} */ (b).c();\n    /** D */\n/* E */\n  // F\n  d();";
 
         assertThat(JavaScriptBundler.link("a.js", file -> module))
                 .contains("=> {\n/** @type {B} */ (b).c();\nd();\n");
