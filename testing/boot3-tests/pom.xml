@@ -24,7 +24,7 @@
             **/Applications.java,**/Backend.java,**/BootLine.java,**/CallerApplications.java,**/Callers.java,**/Certificate.java,**/Http.java,
             **/RestartingApplication.java,**/ShopApplication.java,**/ImpostorTest.java,**/OutlierInstanceTest.java,**/OwnRulesTest.java,
             **/AdminServerTest.java,**/SitesBesideRegistryTest.java,**/Sites.java,**/GatewaySignalsTest.java,**/IngressLoopTest.java,**/ChecklistTest.java,
-            **/GuidePropertiesTest.java,**/PriceChanged.java,test/resources/**</boot3.included>
+            **/GuidePropertiesTest.java,**/LanesTest.java,**/PriceChanged.java,test/resources/**</boot3.included>
     </properties>
 
     <dependencies>
@@ -117,6 +117,16 @@
         <dependency>
             <groupId>org.apache.httpcomponents.core5</groupId>
             <artifactId>httpcore5-reactive</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.micrometer</groupId>
+            <artifactId>context-propagation</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.cloud</groupId>
+            <artifactId>spring-cloud-starter-circuitbreaker-resilience4j</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -5,6 +5,8 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -71,6 +73,25 @@ public interface Catalog {
      */
     @UnstableApi
     List<CatalogEntry> remote(String service);
+
+    /**
+     * Returns the instances of all {@linkplain io.gossipdiscovery.model.ServiceLane lanes}, sorted
+     * by lane and then by the service name in lower case. No other lookup or listing includes them.
+     * If the last instance of a service in a lane has crashed, it stays listed for an hour, unless
+     * another one comes up. Later catalogs return the same objects until they change.
+     */
+    @UnstableApi
+    Map<String, Map<String, List<CatalogEntry>>> lanes();
+
+    /**
+     * Returns the instances of one service in one of the {@link #lanes}. The service name may be in
+     * any case.
+     */
+    @UnstableApi
+    default List<CatalogEntry> inLane(String service, String lane) {
+        return lanes().getOrDefault(lane, Map.of())
+                .getOrDefault(service.toLowerCase(Locale.ROOT), List.of());
+    }
 
     /**
      * Returns the other sites (clusters) in the order in which calls fail over to them. The list is

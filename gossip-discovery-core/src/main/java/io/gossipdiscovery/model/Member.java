@@ -54,11 +54,23 @@ public record Member(
     }
 
     /**
-     * Returns a display name: the name of the first instance, such as {@code stock-7}, or the
-     * member's address if no instance is known.
+     * Returns a display name: the name of the first instance, such as {@code stock-7} or, in a
+     * lane, {@code stock-7@pr-42}. It is the member's address if no instance is known.
      */
     public String name() {
-        return firstInstance().map(Instance::name).orElseGet(() -> id.address().toString());
+        return firstInstance()
+                .map(Instance::name)
+                .or(
+                        () ->
+                                laneInstances().stream()
+                                        .findFirst()
+                                        .map(
+                                                it ->
+                                                        new ServiceLane(
+                                                                        it.name(),
+                                                                        lane().orElseThrow())
+                                                                .toString()))
+                .orElseGet(() -> id.address().toString());
     }
 
     /**
@@ -87,9 +99,24 @@ public record Member(
                 isSilent);
     }
 
-    /** Returns the member's own instances, or an empty list until its metadata has arrived. */
+    /**
+     * Returns the member's own instances, or an empty list until its metadata has arrived. The list
+     * is also empty for a member of a {@linkplain #lane lane}.
+     */
     public List<Instance> instances() {
-        return metadata.isPresent() ? metadata.get().instances() : List.of();
+        return metadata.isPresent() && lane().isEmpty() ? metadata.get().instances() : List.of();
+    }
+
+    /** Returns the name of the member's {@linkplain ServiceLane lane}, if it is in one. */
+    @UnstableApi
+    public Optional<String> lane() {
+        return Optional.ofNullable(labels().get(NodeMetadata.LANE));
+    }
+
+    /** Returns the member's own instances if it is in a {@linkplain #lane lane}. */
+    @UnstableApi
+    public List<Instance> laneInstances() {
+        return lane().isPresent() ? metadata.orElseThrow().instances() : List.of();
     }
 
     /**

@@ -38,7 +38,7 @@ class ArchitectureTest {
                     List.of("autoconfigure"),
                     List.of("actuator"),
                     List.of("loadbalancer", "monitoring", "registration"),
-                    List.of("configserver"),
+                    List.of("configserver", "lane"),
                     List.of("discovery", "events"),
                     List.of("node"),
                     List.of("network"),

@@ -8,6 +8,7 @@ import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.ServiceLane;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,8 @@ final class Registration {
     final NodeId node;
     final Instance instance;
     final Target target;
+
+    private final String service;
 
     /** The details of an external instance, or null if the member runs the instance itself. */
     final @Nullable ExternalInstance external;
@@ -45,6 +48,7 @@ final class Registration {
         this.instance = instance;
         this.target = Target.of(instance);
         this.external = external;
+        this.service = external == null ? serviceOf(member, instance) : instance.key().service();
         // The state of a member says something only about the instances on its own machine.
         boolean sharesMachine = external == null || is(ExternalState.BESIDE);
         this.isSuspect = sharesMachine ? member.isUnresponsive() : is(ExternalState.UNREACHABLE);
@@ -54,12 +58,22 @@ final class Registration {
     /** Returns whether two versions of a member would register an unchanged instance alike. */
     static boolean isSameState(Member one, Member other) {
         return one.id().equals(other.id())
+                && one.lane().equals(other.lane())
                 && one.isUnresponsive() == other.isUnresponsive()
                 && one.isFlapping() == other.isFlapping();
     }
 
+    /**
+     * Returns the key under which the catalog keeps an instance that a member runs. A service in a
+     * lane has a key of its own, so nothing that is decided about it concerns the shared service.
+     */
+    static String serviceOf(Member member, Instance instance) {
+        String service = instance.key().service();
+        return member.lane().map(it -> new ServiceLane(service, it).toString()).orElse(service);
+    }
+
     String service() {
-        return instance.key().service();
+        return service;
     }
 
     /** Returns whether the catalog has not listed this registration yet. */

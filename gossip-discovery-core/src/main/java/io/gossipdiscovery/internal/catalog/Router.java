@@ -206,6 +206,11 @@ public final class Router {
         return selection;
     }
 
+    /** Returns which of the instances of a service in a lane get its marked calls. Not cached. */
+    public Selection selectInLane(List<CatalogEntry> entries) {
+        return select(entries, List.of());
+    }
+
     private static int cacheLimit(Catalog catalog) {
         int imported = catalog.sites().stream().mapToInt(it -> it.services().size()).sum();
         return 2 * catalog.services().size() + imported + MAX_OUTDATED;

@@ -53,7 +53,7 @@ public record NodeConfig(
         }
         Objects.requireNonNull(bind, "bind");
         seeds = List.copyOf(seeds);
-        labels = Limits.checkMetadata("labels", labels);
+        labels = NodeMetadata.checkLabels(labels);
         Objects.requireNonNull(security, "security");
         tuning = Map.copyOf(tuning);
     }

@@ -4,6 +4,7 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.balancer.RecentCalls;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.CallGraph;
@@ -15,6 +16,7 @@ import io.gossipdiscovery.internal.report.NodeActivity;
 import io.gossipdiscovery.internal.report.SettingsComparison;
 import io.gossipdiscovery.internal.report.TerminatedInstance;
 import io.gossipdiscovery.internal.transport.Counters;
+import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
@@ -26,10 +28,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Implements the public {@link Diagnostics}, and adds what the cluster page, the metrics and the
@@ -61,6 +65,19 @@ public final class NodeDiagnostics implements Diagnostics {
                 node.calls().outgoing.keep(balancer, System.nanoTime());
             }
         };
+    }
+
+    /**
+     * Sets the source of this node's calls to lanes. They appear in the call graph, but cause no
+     * problem.
+     */
+    public void setLaneCalls(Supplier<Map<String, RecentCalls>> calls) {
+        node.calls().outgoing.setLanes(calls);
+    }
+
+    /** Returns the marks of lanes for the keys that this node has now. */
+    public LaneMarks laneMarks() {
+        return node.laneMarks();
     }
 
     /** Sets the name under which this node's calls are shown if it registers no service. */

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -40,6 +41,7 @@ public final class OutgoingCalls {
     private final Map<String, RecentCalls> closed = new ConcurrentHashMap<>();
 
     private volatile String application = "";
+    private volatile Supplier<Map<String, RecentCalls>> lanes = Map::of;
 
     /** Creates an instance that reads a live view of the node's load balancers. */
     public OutgoingCalls(List<NamedBalancer> balancers) {
@@ -49,6 +51,14 @@ public final class OutgoingCalls {
     /** Names the application, for the case that it registers no service. */
     public void setApplication(String name) {
         application = CallReport.isName(name) ? name : "";
+    }
+
+    /**
+     * Sets the source of the calls to lanes, by names such as {@code orders@pr-42}. It must not
+     * block.
+     */
+    public void setLanes(Supplier<Map<String, RecentCalls>> lanes) {
+        this.lanes = lanes;
     }
 
     /** Keeps the calls of a load balancer that the node no longer has. */
@@ -94,15 +104,13 @@ public final class OutgoingCalls {
                                                     isFailing,
                                                     faults(it.balancer(), isFailing, nowNanos))));
         }
-        closed.forEach(
-                (service, it) ->
-                        it.summary(nowNanos)
-                                .ifPresent(
-                                        calls ->
-                                                all.add(
-                                                        new Callee(
-                                                                service, calls, false,
-                                                                List.of()))));
+        for (Map<String, RecentCalls> others : List.of(closed, lanes.get())) {
+            others.forEach(
+                    (service, it) ->
+                            it.summary(nowNanos)
+                                    .map(calls -> new Callee(service, calls, false, List.of()))
+                                    .ifPresent(all::add));
+        }
         Map<String, Callee> byService = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         // A gateway may take a name from an untrusted request.
         all.stream()

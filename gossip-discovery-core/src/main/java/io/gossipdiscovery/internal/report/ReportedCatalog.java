@@ -32,7 +32,8 @@ public record ReportedCatalog(
         List<String> services,
         List<Site> sites,
         Optional<String> home,
-        Map<String, Listing> listings)
+        Map<String, Listing> listings,
+        Map<String, Map<String, List<CatalogEntry>>> lanes)
         implements Catalog {
 
     static final Listing NONE =
@@ -64,7 +65,7 @@ public record ReportedCatalog(
     /**
      * Copies a catalog.
      *
-     * @param only the one name whose instances and selection to copy, or empty to copy all
+     * @param only the one name whose shared instances and selection to copy, or empty to copy all
      */
     public static ReportedCatalog of(Catalog catalog, Optional<String> only) {
         Map<String, Listing> listings = new TreeMap<>();
@@ -72,7 +73,12 @@ public record ReportedCatalog(
             listings.put(name.toLowerCase(Locale.ROOT), Listing.of(catalog, name));
         }
         return new ReportedCatalog(
-                catalog.version(), catalog.services(), catalog.sites(), catalog.home(), listings);
+                catalog.version(),
+                catalog.services(),
+                catalog.sites(),
+                catalog.home(),
+                listings,
+                catalog.lanes());
     }
 
     /** Returns all names that lead to instances, including those that the catalog does not list. */
@@ -108,7 +114,7 @@ public record ReportedCatalog(
     private ReportedCatalog map(BiFunction<String, Listing, Listing> change) {
         Map<String, Listing> changed = new TreeMap<>(listings);
         changed.replaceAll(change);
-        return new ReportedCatalog(version, services, sites, home, changed);
+        return new ReportedCatalog(version, services, sites, home, changed, lanes);
     }
 
     private Listing find(String service) {

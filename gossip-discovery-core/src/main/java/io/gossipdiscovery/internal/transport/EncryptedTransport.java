@@ -135,8 +135,8 @@ public final class EncryptedTransport implements Transport {
         }
 
         private void warn(Address from, ByteBuffer packet) {
-            int ownKey = cipher.keys().first().mark();
-            warnings.keysDiffer(from, ownKey, PacketCipher.keyMark(packet), System.nanoTime());
+            int ownKey = cipher.keys().first().id();
+            warnings.keysDiffer(from, ownKey, PacketCipher.keyId(packet), System.nanoTime());
         }
 
         private boolean mayRefuse() {

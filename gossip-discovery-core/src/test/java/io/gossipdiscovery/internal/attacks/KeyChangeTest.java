@@ -167,12 +167,12 @@ class KeyChangeTest {
         for (RunningNode node : some) {
             write(nodes.indexOf(node), keys);
         }
-        List<String> marks =
+        List<String> ids =
                 Stream.of(keys).map(key -> EncryptionKey.parse(key, CLUSTER).toString()).toList();
         for (RunningNode node : some) {
             Await.until(
-                    node + " uses " + marks,
-                    () -> node.diagnostics().encryption().keys().equals(marks),
+                    node + " uses " + ids,
+                    () -> node.diagnostics().encryption().keys().equals(ids),
                     node.diagnostics()::encryption);
         }
         for (RunningNode node : nodes) {

@@ -89,7 +89,7 @@ class ManyAttacksTest {
         }
     }
 
-    /** Says that a node is dead. Not encrypted, or with another key that has the right mark. */
+    /** Says that a node is dead. Not encrypted, or with another key that has the right id. */
     private Sent forged(MemoryCluster.Node target) {
         PacketWriter writer = new PacketWriter(CLUSTER, 1_400);
         writer.begin(STRANGER, target.state().self().generation(), new Message.Gossip());
@@ -100,7 +100,7 @@ class ManyAttacksTest {
         packet.get(packet.position(), bytes);
         if (random.nextBoolean()) {
             bytes = wrongKey.encrypt(TransportKind.UDP, packet).array();
-            bytes[2] = (byte) keys.first().mark();
+            bytes[2] = (byte) keys.first().id();
         }
         return new Sent(TransportKind.UDP, STRANGER.address(), target.address, bytes);
     }

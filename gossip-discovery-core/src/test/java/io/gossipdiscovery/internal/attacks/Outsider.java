@@ -165,14 +165,14 @@ final class Outsider {
         ByteBuffer plain = writer.finish();
         byte[] encrypted = bytes(wrongKey.encrypt(transport, plain));
         byte[] disguised = encrypted.clone();
-        disguised[2] = (byte) PacketCipher.keyMark(ByteBuffer.wrap(seen()));
+        disguised[2] = (byte) PacketCipher.keyId(ByteBuffer.wrap(seen()));
         for (byte[] packet : List.of(encrypted, disguised, bytes(plain))) {
             cluster.network.deliver(new Sent(transport, from, to.self().address(), packet));
             sent++;
         }
     }
 
-    /** A packet of the cluster, which tells the outsider the mark of the right key. */
+    /** A packet of the cluster, which tells the outsider the id of the right key. */
     private byte[] seen() {
         return cluster.network.recorded().get(0).bytes();
     }

@@ -2,9 +2,10 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import feign.Capability;
 
+import io.gossipdiscovery.spring.internal.loadbalancer.CallHeaders;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
-import io.gossipdiscovery.spring.internal.loadbalancer.FeignFailoverHeader;
+import io.gossipdiscovery.spring.internal.loadbalancer.FeignCallHeaders;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingFeignCapability;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -16,8 +17,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Lets Feign clients retry on another instance if they cannot connect, and adds a header to calls
- * that go to another site.
+ * Lets Feign clients retry on another instance if they cannot connect, and writes the headers for
+ * other sites and for lanes.
  *
  * @since 0.1.0
  */
@@ -28,10 +29,10 @@ public final class GossipFeignAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(LoadBalancerFeignRequestTransformer.class)
     static class Header {
-        @Bean("gossip.feignFailoverHeader")
+        @Bean("gossip.feignHeaders")
         @ConditionalOnMissingBean
-        FeignFailoverHeader gossipFeignFailoverHeader() {
-            return new FeignFailoverHeader();
+        FeignCallHeaders gossipFeignHeaders(CallHeaders headers) {
+            return new FeignCallHeaders(headers);
         }
     }
 

@@ -1,9 +1,13 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
+import io.gossipdiscovery.spring.internal.lane.Lanes;
+import io.gossipdiscovery.spring.internal.loadbalancer.CallHeaders;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
-import io.gossipdiscovery.spring.internal.loadbalancer.FailoverHeader;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingLoadBalancerClient;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -12,6 +16,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
@@ -55,11 +60,30 @@ public final class GossipLoadBalancerAutoConfiguration {
         return new ConnectionCheck(bundles.getIfUnique());
     }
 
-    @Bean("gossip.failoverHeader")
+    @Bean("gossip.lanes")
+    @ConditionalOnMissingBean
+    Lanes gossipLanes(NodeLifecycle node, ApplicationRouting routing) {
+        return new Lanes(node, routing);
+    }
+
+    @Bean("gossip.incomingHeadersHandler")
+    @ConditionalOnWebApplication
+    @ConditionalOnMissingBean
+    IncomingHeaders.Handler gossipIncomingHeadersHandler() {
+        return new IncomingHeaders.Handler();
+    }
+
+    @Bean("gossip.callHeaders")
+    @ConditionalOnMissingBean
+    CallHeaders gossipCallHeaders(Lanes lanes) {
+        return new CallHeaders(lanes);
+    }
+
+    @Bean("gossip.restClientHeaders")
     @ConditionalOnClass(name = "org.springframework.web.client.RestClient")
     @ConditionalOnMissingBean
-    FailoverHeader.ForRestClient gossipFailoverHeader() {
-        return new FailoverHeader.ForRestClient();
+    CallHeaders.ForRestClient gossipRestClientHeaders(CallHeaders headers) {
+        return new CallHeaders.ForRestClient(headers);
     }
 
     @Bean("gossip.retryingLoadBalancerClient")

@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.autoconfigure;
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
+import io.gossipdiscovery.spring.internal.lane.Lanes;
 import io.gossipdiscovery.spring.internal.loadbalancer.BalancerNodeAdapter;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallReporter;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectRetry;
@@ -98,12 +99,14 @@ public final class GossipLoadBalancerClientConfiguration {
             ServiceBalancer balancer,
             ConnectionCheck check,
             ObjectProvider<ConnectRetry> connectRetry,
-            LoadBalancerClientFactory loadBalancers) {
+            LoadBalancerClientFactory loadBalancers,
+            Lanes lanes) {
         return new CallReporter(
                 balancer,
                 new BalancerNodeAdapter(node, balancer, check),
                 connectRetry.getIfAvailable(),
-                loadBalancers);
+                loadBalancers,
+                lanes);
     }
 
     @Bean("gossip.callRecorder")

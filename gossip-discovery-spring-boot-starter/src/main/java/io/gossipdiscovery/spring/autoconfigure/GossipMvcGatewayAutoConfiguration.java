@@ -1,8 +1,9 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
+import io.gossipdiscovery.spring.internal.loadbalancer.CallHeaders;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
-import io.gossipdiscovery.spring.internal.loadbalancer.MvcGatewayFailoverHeader;
+import io.gossipdiscovery.spring.internal.loadbalancer.MvcGatewayCallHeaders;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingMvcGateway;
 
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -17,7 +18,7 @@ import org.springframework.context.annotation.Primary;
 
 /**
  * Lets Spring Cloud Gateway on WebMVC retry a safe request, such as a GET, on another instance if
- * it cannot connect. It also adds a header to calls that go to another site.
+ * it cannot connect. It also writes the headers for other sites and for lanes.
  *
  * @since 0.1.0
  */
@@ -29,10 +30,10 @@ import org.springframework.context.annotation.Primary;
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 @ConditionalOnBean(ConnectionCheck.class)
 public final class GossipMvcGatewayAutoConfiguration {
-    @Bean("gossip.mvcGatewayFailoverHeader")
+    @Bean("gossip.mvcGatewayHeaders")
     @ConditionalOnMissingBean
-    MvcGatewayFailoverHeader gossipMvcGatewayFailoverHeader() {
-        return new MvcGatewayFailoverHeader();
+    MvcGatewayCallHeaders gossipMvcGatewayHeaders(CallHeaders headers) {
+        return new MvcGatewayCallHeaders(headers);
     }
 
     /**
@@ -44,7 +45,7 @@ public final class GossipMvcGatewayAutoConfiguration {
     @ConditionalOnMissingBean
     @Primary
     RetryingMvcGateway retryingMvcGateway(
-            @Qualifier("restClientProxyExchange") ProxyExchange sender) {
-        return new RetryingMvcGateway(sender);
+            @Qualifier("restClientProxyExchange") ProxyExchange sender, CallHeaders headers) {
+        return new RetryingMvcGateway(sender, headers);
     }
 }

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
+import io.gossipdiscovery.spring.internal.lane.OtherRegistryCheck;
 import io.gossipdiscovery.spring.internal.properties.ExtensionProperties;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.UnknownPropertiesCheck;
@@ -10,10 +11,11 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /**
- * Reports unknown properties. It applies even if gossip is disabled, so that a property which is
- * meant to protect calls is never ignored silently.
+ * Reports unknown and conflicting properties. It applies even if gossip is disabled, so that a
+ * property which is meant to protect calls is never ignored silently.
  *
  * @since 0.1.0
  */
@@ -25,5 +27,11 @@ public final class GossipPropertiesCheckAutoConfiguration {
     @RegisterReflectionForBinding({GossipDiscoveryProperties.class, ExtensionProperties.class})
     UnknownPropertiesCheck gossipUnknownPropertiesCheck(ConfigurableApplicationContext context) {
         return new UnknownPropertiesCheck(context);
+    }
+
+    @Bean("gossip.otherRegistryCheck")
+    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+    static OtherRegistryCheck gossipOtherRegistryCheck(Environment environment) {
+        return new OtherRegistryCheck(environment);
     }
 }

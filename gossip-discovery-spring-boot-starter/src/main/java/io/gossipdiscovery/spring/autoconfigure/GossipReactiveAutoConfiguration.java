@@ -2,9 +2,9 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.loadbalancer.CallHeaders;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
-import io.gossipdiscovery.spring.internal.loadbalancer.FailoverHeader;
 import io.gossipdiscovery.spring.internal.loadbalancer.IncomingRequest;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingWebClientFilter;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingWebFluxGateway;
@@ -75,10 +75,12 @@ public final class GossipReactiveAutoConfiguration {
         RetryingWebClientFilter retryingWebClientFilter(
                 LoadBalancerClientFactory loadBalancers,
                 ObjectProvider<LoadBalancerClientRequestTransformer> transformers,
+                CallHeaders.ForWebClient headers,
                 ObjectProvider<ConnectRetry> connectRetry) {
             return new RetryingWebClientFilter(
                     loadBalancers,
                     transformers.orderedStream().toList(),
+                    headers,
                     connectRetry.getIfAvailable());
         }
 
@@ -90,15 +92,16 @@ public final class GossipReactiveAutoConfiguration {
         SpringRetryWebClientFilter springRetryWebClientFilter(
                 LoadBalancerRetryPolicy.Factory policies,
                 LoadBalancerClientFactory loadBalancers,
-                ObjectProvider<LoadBalancerClientRequestTransformer> transformers) {
+                ObjectProvider<LoadBalancerClientRequestTransformer> transformers,
+                CallHeaders.ForWebClient headers) {
             return new SpringRetryWebClientFilter(
-                    policies, loadBalancers, transformers.orderedStream().toList());
+                    policies, loadBalancers, transformers.orderedStream().toList(), headers);
         }
 
-        @Bean("gossip.webClientFailoverHeader")
+        @Bean("gossip.webClientHeaders")
         @ConditionalOnMissingBean
-        FailoverHeader.ForWebClient gossipWebClientFailoverHeader() {
-            return new FailoverHeader.ForWebClient();
+        CallHeaders.ForWebClient gossipWebClientHeaders(CallHeaders headers) {
+            return new CallHeaders.ForWebClient(headers);
         }
 
         @Bean("gossip.incomingRequestFilter")
@@ -115,8 +118,8 @@ public final class GossipReactiveAutoConfiguration {
     static class Gateway {
         @Bean("gossip.webFluxGatewayFilter")
         @ConditionalOnMissingBean
-        WebFluxGatewayFilter gossipWebFluxGatewayFilter() {
-            return new WebFluxGatewayFilter();
+        WebFluxGatewayFilter gossipWebFluxGatewayFilter(CallHeaders headers) {
+            return new WebFluxGatewayFilter(headers);
         }
 
         @Bean("gossip.retryingWebFluxGateway")

@@ -32,8 +32,8 @@ class LazyInitializationTest {
                     "gossipReactiveDiscoveryClient",
                     "gossip.retryingFeignCapability",
                     "gossip.webFluxGatewayFilter",
-                    "gossip.feignFailoverHeader",
-                    "gossip.webClientFailoverHeader",
+                    "gossip.feignHeaders",
+                    "gossip.webClientHeaders",
                     "gossip.retryingWebClientFilter");
 
     private final Applications applications = new Applications();

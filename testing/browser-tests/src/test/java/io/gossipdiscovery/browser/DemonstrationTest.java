@@ -45,6 +45,9 @@ class DemonstrationTest {
         demonstration.press("n");
         browser.await(".counts", "3 up");
 
+        demonstration.press("l");
+        browser.await(".lanes", "Lane pr-42");
+        browser.await(".counts", "3 up");
         demonstration.press("f");
         browser.await(
                 "#called-less + ul [data-show='orders-1']",

@@ -68,6 +68,7 @@ class LargeClusterController {
                 members,
                 services,
                 real.absent(),
+                real.lanes(),
                 real.sites(),
                 real.events(),
                 real.counters(),

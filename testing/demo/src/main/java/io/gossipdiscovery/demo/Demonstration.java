@@ -32,6 +32,7 @@ public final class Demonstration implements AutoCloseable {
               f  let an instance fail its calls. If all do, every page names the outage
               h  heal the slow and the failing instances
               n  start a new instance
+              l  start an instance in a lane, which gets only marked requests
               c  count where the next calls go
               q  quit
             """;
@@ -141,6 +142,7 @@ public final class Demonstration implements AutoCloseable {
                 system.startOrders(1, CLUSTER);
                 say("Started %s.", system.newest().name());
             }
+            case "l" -> startLane();
             case "c" -> countCalls();
             default -> say(KEYS);
         }
@@ -169,6 +171,14 @@ public final class Demonstration implements AutoCloseable {
             }
         }
         say("No healthy instance is left. Press h to heal, or n to start another one.");
+    }
+
+    private void startLane() {
+        say("Starting an instance of orders in a lane ...");
+        String lane = system.startLane(CLUSTER);
+        say(
+                "Only requests with this header reach it:%n%n    curl -H 'Gossip-Lane: %s' %s/%n",
+                lane, system.shop().url());
     }
 
     private void heal() {

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 final class SampleSystem implements AutoCloseable {
     private final SampleProcess shop;
     private final List<SampleProcess> orders = new ArrayList<>();
+    private final List<SampleProcess> lanes = new ArrayList<>();
     private int ordersStarted;
 
     /** Starts {@code shop}, and does not wait for it. */
@@ -42,6 +43,31 @@ final class SampleSystem implements AutoCloseable {
             orders.add(new SampleProcess("orders", "orders-" + ++ordersStarted, List.of(settings)));
         }
         awaitListed();
+    }
+
+    /**
+     * Starts an instance of {@code orders} in a new lane, and returns its name once {@code shop}
+     * can call it.
+     */
+    String startLane(String setting) {
+        String lane = "pr-" + (42 + lanes.size());
+        lanes.add(
+                new SampleProcess(
+                        "orders",
+                        "orders-" + lane,
+                        List.of(setting, "--gossip.discovery.lane=" + lane)));
+        await("shop knows " + lane)
+                .until(
+                        () ->
+                                shop.get("/actuator/gossip")
+                                        .get("lanes")
+                                        .valueStream()
+                                        .anyMatch(
+                                                it ->
+                                                        it.get("lane").asString().equals(lane)
+                                                                && it.at("/instances/0/callable")
+                                                                        .asBoolean()));
+        return lane;
     }
 
     /**
@@ -82,5 +108,6 @@ final class SampleSystem implements AutoCloseable {
     public void close() {
         shop.kill();
         orders.forEach(SampleProcess::kill);
+        lanes.forEach(SampleProcess::kill);
     }
 }

@@ -76,8 +76,12 @@ final class Applications implements AutoCloseable {
 
     /** Stops an application without a leave message, as if its process had been killed. */
     static void kill(ConfigurableApplicationContext context) {
-        ((WebServerApplicationContext) context).getWebServer().stop();
+        stopServer(context);
         context.getBean(NodeLifecycle.class).close();
+    }
+
+    static void stopServer(ConfigurableApplicationContext context) {
+        ((WebServerApplicationContext) context).getWebServer().stop();
     }
 
     /** Returns the port of the web server. */

@@ -20,7 +20,7 @@ public final class GuidePage {
                     "<!-- test: ([^\n]+) -->\n```\\w+\n(.*?)```\n(?:\n```text\n(.*?)```)?",
                     Pattern.DOTALL);
 
-    /** What differs between runs: times, durations, generated ids and the marks of keys. */
+    /** What differs between runs: times, durations, generated ids and those of keys. */
     private static final Pattern VARIABLE =
             Pattern.compile("[\\d-]{10}T[\\d:.]+Z|[\\d.]+ ms|-[0-9a-f]{8}\\b|\"[0-9a-f]{2}\"");
 

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -81,14 +82,18 @@ final class DecodedRecords {
         }
         List<SiteLink> links = valuesOf(RecordCodec.LINK, SiteLink.class);
         links.sort(Comparator.comparing(SiteLink::site));
-        List<RecordCodec.Labels> labels = valuesOf(RecordCodec.LABELS, RecordCodec.Labels.class);
-        List<Instance> instances = valuesOf(RecordCodec.INSTANCE, Instance.class);
+        SortedMap<String, String> labels =
+                valuesOf(RecordCodec.LABELS, RecordCodec.Labels.class).stream()
+                        .findFirst()
+                        .map(RecordCodec.Labels::entries)
+                        .orElse(Collections.emptySortedMap());
+        List<Instance> instances = valuesOf(RecordCodec.instanceKind(labels), Instance.class);
         List<NodeProblem> problems = valuesOf(RecordCodec.PROBLEM, NodeProblem.class);
         source = metadata;
         result =
                 new NodeMetadata(
                         metadata.version(),
-                        labels.isEmpty() ? Collections.emptySortedMap() : labels.get(0).entries(),
+                        labels,
                         distinct(instances, Instance::key, Limits.INSTANCES, dropped),
                         validExternal,
                         distinct(links, SiteLink::site, Limits.LINKS, dropped),

@@ -277,11 +277,15 @@ final class MemberHistory {
 
     /**
      * Adds an event to the event log, unless this node is rebuilding its member list after a long
-     * pause. If the member is this node itself, only STATUS events are added.
+     * pause. If the member is this node itself, only STATUS events are added. What happens in a
+     * lane is no event of the shared system.
      */
     private void addEvent(HistoryEntry event) {
         boolean isOwn = named != null && named.id().address().equals(history.self.address());
-        if (!history.isRejoining && (!isOwn || event.kind() == HistoryEntry.Kind.STATUS)) {
+        boolean isInLane = latest != null && latest.lane().isPresent();
+        if (!history.isRejoining
+                && !isInLane
+                && (!isOwn || event.kind() == HistoryEntry.Kind.STATUS)) {
             history.add(event);
         }
     }

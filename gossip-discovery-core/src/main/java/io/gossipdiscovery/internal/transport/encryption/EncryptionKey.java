@@ -15,8 +15,8 @@ import javax.crypto.spec.SecretKeySpec;
 /**
  * One entry in the list of keys: a secret of the cluster, or {@link #PLAIN} for no encryption.
  *
- * <p>Each key has a one-byte id, called its mark, that tells the receiver which key encrypted a
- * packet. The id does not reveal the secret, so it may be logged.
+ * <p>Each key has a one-byte id that tells the receiver which key encrypted a packet. The id does
+ * not reveal the secret, so it may be logged.
  */
 public final class EncryptionKey {
     /**
@@ -42,7 +42,7 @@ public final class EncryptionKey {
      */
     private static final String READ_ONLY_PREFIX = "read-";
 
-    private final int mark;
+    private final int id;
 
     /**
      * The master key from which session keys are derived. It is never used for encryption directly.
@@ -55,8 +55,8 @@ public final class EncryptionKey {
      */
     private final @Nullable EncryptionKey readOnly;
 
-    private EncryptionKey(int mark, byte[] clusterKey, @Nullable EncryptionKey readOnly) {
-        this.mark = mark;
+    private EncryptionKey(int id, byte[] clusterKey, @Nullable EncryptionKey readOnly) {
+        this.id = id;
         this.clusterKey = new SecretKeySpec(clusterKey, "HmacSHA256");
         this.readOnly = readOnly;
     }
@@ -82,14 +82,12 @@ public final class EncryptionKey {
         byte[] readOnlySecret = readOnlySecret(text);
         EncryptionKey readOnly =
                 new EncryptionKey(
-                        mark(readOnlySecret),
-                        derive(readOnlySecret, "queries of " + cluster),
-                        null);
+                        id(readOnlySecret), derive(readOnlySecret, "queries of " + cluster), null);
         if (text.startsWith(READ_ONLY_PREFIX)) {
             return readOnly;
         }
         byte[] secret = decode(text);
-        return new EncryptionKey(mark(secret), derive(secret, "packets of " + cluster), readOnly);
+        return new EncryptionKey(id(secret), derive(secret, "packets of " + cluster), readOnly);
     }
 
     /**
@@ -122,8 +120,13 @@ public final class EncryptionKey {
         return secret;
     }
 
-    private static int mark(byte[] secret) {
+    private static int id(byte[] secret) {
         return 1 + (derive(secret, "mark")[0] & 0xff) % 255;
+    }
+
+    /** Returns the signature of a lane's name. A read-only key yields one that no node accepts. */
+    byte[] signLane(String lane) {
+        return derive(derive(clusterKey.getEncoded(), "lanes"), lane);
     }
 
     private static byte[] derive(byte[] secret, String purpose) {
@@ -136,8 +139,8 @@ public final class EncryptionKey {
         }
     }
 
-    public int mark() {
-        return mark;
+    public int id() {
+        return id;
     }
 
     /**
@@ -163,10 +166,10 @@ public final class EncryptionKey {
     /** Returns the key's one-byte id in hex, or {@code plain}. Never includes the secret. */
     @Override
     public String toString() {
-        return text(mark);
+        return text(id);
     }
 
-    static String text(int mark) {
-        return mark == 0 ? PLAIN_TEXT : String.format(Locale.ROOT, "%02x", mark);
+    static String text(int id) {
+        return id == 0 ? PLAIN_TEXT : String.format(Locale.ROOT, "%02x", id);
     }
 }

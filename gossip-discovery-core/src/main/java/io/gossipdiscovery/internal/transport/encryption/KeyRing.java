@@ -30,9 +30,9 @@ public record KeyRing(List<EncryptionKey> keys) {
         // Reject keys whose one-byte ids collide. Read-only keys are exempt, because they are
         // derived from the cluster keys and users cannot choose them.
         List<EncryptionKey> full = keys.stream().filter(key -> !key.isReadOnly()).toList();
-        if (full.stream().map(EncryptionKey::mark).distinct().count() < full.size()) {
+        if (full.stream().map(EncryptionKey::id).distinct().count() < full.size()) {
             throw new IllegalArgumentException(
-                    "must have another mark, but two have the same by chance. Replace the new key. "
+                    "must have another id, but two have the same by chance. Replace the new key. "
                             + EncryptionKey.HOW_TO_CREATE);
         }
         return new KeyRing(keys);
@@ -49,10 +49,10 @@ public record KeyRing(List<EncryptionKey> keys) {
      * encryption) has id 0, which would not change the sum, so the first key's id is added in its
      * place.
      */
-    int otherMarks() {
+    int otherIds() {
         int sum = 0;
         for (EncryptionKey key : keys.subList(1, keys.size())) {
-            sum += (key == EncryptionKey.PLAIN ? first() : key).mark();
+            sum += (key == EncryptionKey.PLAIN ? first() : key).id();
         }
         return sum & 0xff;
     }

@@ -65,7 +65,7 @@ public final class KeyWarnings {
 
     private static String text(int ownKey, int otherKey) {
         if (ownKey == otherKey) {
-            return "its key has the same mark, so it probably has another cluster name. If both nodes belong together,"
+            return "its key has the same id, so it probably has another cluster name. If both nodes belong together,"
                     + " set the same cluster";
         }
         if (otherKey == 0) {
@@ -74,7 +74,7 @@ public final class KeyWarnings {
         if (ownKey == 0) {
             return "it encrypts its packets, but this node has no key. Set security.key here";
         }
-        return "it encrypts with another key (its mark is "
+        return "it encrypts with another key (its id is "
                 + EncryptionKey.text(otherKey)
                 + ", not "
                 + EncryptionKey.text(ownKey)

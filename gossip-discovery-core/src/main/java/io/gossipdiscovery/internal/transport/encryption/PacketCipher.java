@@ -32,8 +32,8 @@ import javax.crypto.spec.GCMParameterSpec;
  * "GS" | key id (1 byte) | other keys (1) | session (16) | counter (4) | ciphertext | tag (12)
  * </pre>
  *
- * <p>The byte for the other keys is {@link KeyRing#otherMarks}. During a key rotation, the two
- * bytes show whether the sender has the same list of keys as the receiver.
+ * <p>The byte for the other keys is {@link KeyRing#otherIds}. During a key rotation, the two bytes
+ * show whether the sender has the same list of keys as the receiver.
  *
  * <p>This format is the same in all wire versions. The versions are part of the ciphertext, so
  * nobody without the key can change them.
@@ -150,8 +150,7 @@ public final class PacketCipher {
      */
     public boolean hasSameKeys(Address node) {
         KeyRing own = keys;
-        return peerKeys.getOrDefault(node, -1)
-                == (own.first().mark() << Byte.SIZE | own.otherMarks());
+        return peerKeys.getOrDefault(node, -1) == (own.first().id() << Byte.SIZE | own.otherIds());
     }
 
     /** Encrypts a packet, or returns it unchanged if this node is set to send plaintext. */
@@ -165,8 +164,8 @@ public final class PacketCipher {
         byte[] encrypted = new byte[HEADER_BYTES + length + TAG_BYTES];
         ByteBuffer.wrap(encrypted)
                 .putShort(MAGIC)
-                .put((byte) key.mark())
-                .put((byte) own.otherMarks())
+                .put((byte) key.id())
+                .put((byte) own.otherIds())
                 .put(nonces.next(transport));
         packet.get(packet.position() + PacketPrefix.BYTES, encrypted, HEADER_BYTES, length);
         try {
@@ -226,7 +225,7 @@ public final class PacketCipher {
     public ByteBuffer refusal() {
         return ByteBuffer.allocate(SESSION_AT)
                 .putShort(MAGIC)
-                .put((byte) keys.first().mark())
+                .put((byte) keys.first().id())
                 .put((byte) 0)
                 .flip();
     }
@@ -237,7 +236,7 @@ public final class PacketCipher {
     }
 
     /** Returns the id of the key that encrypted the packet, or 0 for an unencrypted packet. */
-    public static int keyMark(ByteBuffer packet) {
+    public static int keyId(ByteBuffer packet) {
         return packet.remaining() >= SESSION_AT && startsWith(packet, MAGIC)
                 ? packet.get(packet.position() + KEY_AT) & 0xff
                 : 0;
@@ -256,7 +255,7 @@ public final class PacketCipher {
             TransportKind transport, byte[] encrypted, byte[] plain, @Nullable SessionKey cached) {
         DropReason reason = DropReason.UNKNOWN_KEY;
         for (EncryptionKey key : keys.keys()) {
-            if (key.mark() == (encrypted[KEY_AT] & 0xff)) {
+            if (key.id() == (encrypted[KEY_AT] & 0xff)) {
                 try {
                     SessionKey sessionKey = sessionKeys.get(key, sessionOf(encrypted), cached);
                     init(decryption, Cipher.DECRYPT_MODE, sessionKey, transport, encrypted);

@@ -83,8 +83,7 @@ public final class ReadOnlyClientCipher {
     public @Nullable List<ByteBuffer> answer(
             ByteBuffer request, long nowNanos, Function<ByteBuffer, List<ByteBuffer>> answerer) {
         for (EncryptionKey key : members.keys().keys()) {
-            if (key == EncryptionKey.PLAIN
-                    || key.readOnly().mark() != PacketCipher.keyMark(request)) {
+            if (key == EncryptionKey.PLAIN || key.readOnly().id() != PacketCipher.keyId(request)) {
                 continue;
             }
             PacketCipher cipher = cipherWith(key.readOnly());

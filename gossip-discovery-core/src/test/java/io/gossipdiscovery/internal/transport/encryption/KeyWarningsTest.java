@@ -25,7 +25,7 @@ class KeyWarningsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "0x5c, 0xa1, another key (its mark is a1, not 5c). Set the same security.key",
+        "0x5c, 0xa1, another key (its id is a1, not 5c). Set the same security.key",
         "0x5c, 0x00, does not encrypt its packets. Set security.key there",
         "0x00, 0xa1, this node has no key. Set security.key here",
         "0x5c, 0x5c, another cluster name"

@@ -179,10 +179,10 @@ class PacketCipherTest {
     /** Otherwise, a node could not tell who has the new key. */
     @Test
     void aNewKeyNeedsAnotherMark() {
-        int mark = EncryptionKey.parse(OLD, "shop").mark();
+        int id = EncryptionKey.parse(OLD, "shop").id();
         String same =
                 Stream.generate(EncryptionKey::generate)
-                        .filter(key -> EncryptionKey.parse(key, "shop").mark() == mark)
+                        .filter(key -> EncryptionKey.parse(key, "shop").id() == id)
                         .findFirst()
                         .orElseThrow();
         assertThatThrownBy(() -> KeyRing.parse(List.of(OLD, same), "shop"))

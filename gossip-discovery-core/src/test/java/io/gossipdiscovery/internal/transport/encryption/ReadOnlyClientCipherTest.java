@@ -88,7 +88,7 @@ class ReadOnlyClientCipherTest {
 
     @Test
     void aReadOnlyKeyWorksAsLongAsTheNodeHasItsKey() {
-        String next = find(key -> mark(key) != mark(KEY));
+        String next = find(key -> id(key) != id(KEY));
         for (KeyRing keys : List.of(ring(KEY, next), ring(next, KEY), ring("plain", KEY))) {
             node.setKeys(keys);
             ByteBuffer answer = answer(reader.encrypt(TCP, packet())).get(0);
@@ -100,13 +100,13 @@ class ReadOnlyClientCipherTest {
 
     @Test
     void equalMarksDoNoHarm() {
-        String twin = find(key -> mark(EncryptionKey.readOnlyText(key)) == mark(READ_ONLY));
+        String twin = find(key -> id(EncryptionKey.readOnlyText(key)) == id(READ_ONLY));
         node.setKeys(ring(twin, KEY));
         PacketCipher both = cipher(3, READ_ONLY, EncryptionKey.readOnlyText(twin));
         assertThat(reader.decrypt(TCP, answer(both.encrypt(TCP, packet())).get(0)))
                 .isEqualTo(packet());
 
-        String full = find(key -> mark(key) == mark(READ_ONLY));
+        String full = find(key -> id(key) == id(READ_ONLY));
         node.setKeys(ring(full, KEY));
         assertThat(answer(cipher(4, full).encrypt(TCP, packet()))).isNull();
         assertRejected(DropReason.CORRUPT, () -> node.decrypt(TCP, reader.encrypt(TCP, packet())));
@@ -164,8 +164,8 @@ class ReadOnlyClientCipherTest {
                 .orElseThrow();
     }
 
-    private static int mark(String key) {
-        return EncryptionKey.parse(key, "shop").mark();
+    private static int id(String key) {
+        return EncryptionKey.parse(key, "shop").id();
     }
 
     private static ByteBuffer packet() {

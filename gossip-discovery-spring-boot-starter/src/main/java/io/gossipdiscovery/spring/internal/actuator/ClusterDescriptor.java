@@ -42,6 +42,7 @@ import java.util.stream.Stream;
  *     Instances of other sites are not included
  * @param absent the services without a running instance, and those whose calls go to another
  *     registry
+ * @param lanes the services in lanes, which {@code services} does not include
  * @param sites the other sites; also null if no node links this site to another one
  * @param events what happened in the last hour, oldest first
  * @param counters totals since the node started, such as sent packets, by name
@@ -59,6 +60,7 @@ public record ClusterDescriptor(
         @Nullable List<MemberDescriptor> members,
         @Nullable Map<String, List<InstanceDescriptor>> services,
         @Nullable List<ServiceDescriptor> absent,
+        @Nullable List<LaneDescriptor> lanes,
         @Nullable SitesDescriptor sites,
         @Nullable List<EventDescriptor> events,
         @Nullable Map<String, Long> counters,
@@ -120,6 +122,13 @@ public record ClusterDescriptor(
                     disagrees ? agreement.differentSince() : null);
         }
     }
+
+    /**
+     * A service in a lane.
+     *
+     * @param service the name in lower case
+     */
+    public record LaneDescriptor(String service, String lane, List<InstanceDescriptor> instances) {}
 
     /**
      * An instance of a service.

@@ -138,7 +138,7 @@ public final class GossipEndpoint {
         List<FiguresDescriptor> calls = describer.figures();
         if (version.equals(lastVersion)) {
             return new ClusterDescriptor(
-                    now, version, cluster, self, problems, null, null, null, null, null, null,
+                    now, version, cluster, self, problems, null, null, null, null, null, null, null,
                     calls, settings, graph);
         }
 
@@ -152,6 +152,7 @@ public final class GossipEndpoint {
                 describer.members(),
                 services,
                 new ServiceDescriber(describer, services).absent(),
+                describer.lanes(),
                 describer.sites(),
                 EventDescriptor.listOf(running.diagnostics().history()),
                 running.diagnostics().counters(),

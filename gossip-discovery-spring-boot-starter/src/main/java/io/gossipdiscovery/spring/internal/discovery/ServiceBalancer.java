@@ -229,7 +229,11 @@ public final class ServiceBalancer {
     }
 
     public boolean isFallback(@Nullable ServiceInstance instance) {
-        return fallback != null && fallback.instance.equals(instance);
+        // The gateway on WebMVC wraps the instance, so only the address identifies it.
+        return fallback != null
+                && instance != null
+                && fallback.instance.getPort() == instance.getPort()
+                && fallback.instance.getHost().equals(instance.getHost());
     }
 
     /** Records the instance that has answered a call, or null if none has. */

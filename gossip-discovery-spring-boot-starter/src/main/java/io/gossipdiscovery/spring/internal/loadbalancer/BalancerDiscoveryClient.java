@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
+import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
 import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup.Scope;
 
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,10 @@ final class BalancerDiscoveryClient implements DiscoveryClient {
         Optional<Scope> ofRun = lookup.joinRun(directUpdate);
         update.run();
         Scope scope =
-                ofRun.orElseGet(() -> lookup.widestScope(() -> FailoverHeader.hasArrived(name)));
+                ofRun.orElseGet(
+                        () ->
+                                lookup.widestScope(
+                                        () -> IncomingHeaders.current().isFailoverOf(name)));
         // A supplier may change the list, as it can with other registries.
         return new ArrayList<>(lookup.offer(scope));
     }

@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
+import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
 import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup.Scope;
 
 import org.jspecify.annotations.Nullable;
@@ -81,8 +82,8 @@ final class BalancerReactiveDiscoveryClient implements ReactiveDiscoveryClient {
                                         () ->
                                                 lookup.widestScope(
                                                         () ->
-                                                                FailoverHeader.hasArrived(
-                                                                        name, context)))));
+                                                                IncomingHeaders.current(context)
+                                                                        .isFailoverOf(name)))));
     }
 
     private Flux<ServiceInstance> offer(Scope scope) {

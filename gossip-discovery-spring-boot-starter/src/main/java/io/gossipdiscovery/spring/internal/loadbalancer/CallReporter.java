@@ -6,6 +6,8 @@ import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
+import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
+import io.gossipdiscovery.spring.internal.lane.Lanes;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -40,7 +42,11 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     private final BalancerNodeAdapter log;
     private final @Nullable ConnectRetry connectRetry;
     private final LoadBalancerClientFactory loadBalancers;
+    private final Lanes lanes;
     private final RunningCalls running = new RunningCalls();
+
+    /** Whether the instances are chosen by a {@link GossipLoadBalancer}, which knows lanes. */
+    private volatile boolean trustsChoices;
 
     /**
      * Creates the reporter for one service.
@@ -51,12 +57,34 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
             ServiceBalancer service,
             BalancerNodeAdapter log,
             @Nullable ConnectRetry connectRetry,
-            LoadBalancerClientFactory loadBalancers) {
+            LoadBalancerClientFactory loadBalancers,
+            Lanes lanes) {
+        this.lanes = lanes;
         this.service = service;
         this.balancer = service.balancer();
         this.log = log;
         this.connectRetry = connectRetry;
         this.loadBalancers = loadBalancers;
+    }
+
+    void trustChoices() {
+        trustsChoices = true;
+    }
+
+    /**
+     * Returns the balancer that learns from a call. A lane's calls say nothing about the shared
+     * service.
+     */
+    private Balancer<ServiceInstance> balancerOf(@Nullable String lane) {
+        return lane == null
+                ? balancer
+                : lanes.balancers().recorderOf(service.service(), lane).orElse(balancer);
+    }
+
+    private @Nullable String laneOf(@Nullable Request<?> request) {
+        return request == null
+                ? null
+                : CallHeaders.laneOf(lanes, request, IncomingHeaders.current());
     }
 
     @Override
@@ -77,6 +105,10 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         if (instance == null) {
             return;
         }
+        String lane = laneOf(request);
+        if (lane != null && !trustsChoices) {
+            lanes.balancers().requireInLane(service.service(), lane, instance);
+        }
         long now = System.nanoTime();
         GatewayAttempts.add(
                 new GatewayAttempts.Attempt(
@@ -86,9 +118,9 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
             // Do not track a WebSocket as a call: it lasts until the user disconnects, and the
             // gateway does not report whether it could connect. Open a test connection to the
             // instance instead.
-            balancer.requestCheck(instance, now);
+            balancerOf(lane).requestCheck(instance, now);
         } else {
-            running.put(request, balancer.start(instance, now));
+            running.put(request, balancerOf(lane).start(instance, now));
         }
         log.update();
     }
@@ -99,7 +131,8 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         Throwable exception = completion.getThrowable();
         Response<ServiceInstance> chosen = completion.getLoadBalancerResponse();
         if (completion.status() == CompletionContext.Status.DISCARD
-                && (chosen == null || chosen.getServer() == null)) {
+                && (chosen == null || chosen.getServer() == null)
+                && balancerOf(laneOf(request)) == balancer) {
             balancer.foundNoInstance(System.nanoTime());
             service.answeredBy(null);
             log.update();
@@ -145,6 +178,9 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     private void end(Call<ServiceInstance> call, Outcome outcome) {
         long now = System.nanoTime();
         call.end(outcome, now);
+        if (!call.belongsTo(balancer)) {
+            return;
+        }
         service.answeredBy(outcome.isUnanswered() ? null : call.instance());
         if (outcome == Outcome.TIMEOUT) {
             log.timedOut(ServiceBalancer.targetOf(call.instance()), now);
@@ -168,8 +204,10 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         }
         long now = System.nanoTime();
         call.end(failure, now);
-        service.answeredBy(null);
-        log.update();
+        if (call.belongsTo(balancer)) {
+            service.answeredBy(null);
+            log.update();
+        }
         boolean hasSpringRetry = request.getContext() instanceof RetryableRequestContext;
         if (connectRetry != null && failure != ConnectionFailure.BROKEN && !hasSpringRetry) {
             Target failed = ServiceBalancer.targetOf(called);

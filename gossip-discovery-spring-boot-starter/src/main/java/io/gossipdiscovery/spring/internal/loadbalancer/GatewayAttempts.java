@@ -37,6 +37,9 @@ final class GatewayAttempts {
                     "org.springframework.cloud.gateway.support.ServerWebExchangeUtils.gatewayRequestUrl",
                     "GatewayServerMvc.gatewayRequestUrl");
 
+    /** The gateway on WebMVC sets this attribute before it chooses, and the URL only afterwards. */
+    private static final String MVC_ORIGINAL_URL = "GatewayServerMvc.gatewayOriginalRequestUrl";
+
     private GatewayAttempts() {}
 
     /** The latest attempt to send a request, and the addresses of all instances tried so far. */
@@ -152,6 +155,13 @@ final class GatewayAttempts {
             }
         }
         return null;
+    }
+
+    static boolean isGateway(Request<?> request) {
+        RequestData data = dataOf(request);
+        Map<String, Object> attributes = data == null ? null : data.getAttributes();
+        return attributes != null && attributes.containsKey(MVC_ORIGINAL_URL)
+                || urlOf(request) != null;
     }
 
     static @Nullable RequestData dataOf(@Nullable Request<?> request) {

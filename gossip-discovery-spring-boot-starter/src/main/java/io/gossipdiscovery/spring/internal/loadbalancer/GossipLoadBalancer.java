@@ -4,6 +4,8 @@ import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.CandidateSubset;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
+import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
+import io.gossipdiscovery.spring.internal.lane.Lanes;
 import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup.Scope;
 
 import org.jspecify.annotations.Nullable;
@@ -30,12 +32,13 @@ import java.util.Optional;
  * Chooses the instance for each call, and passes it to Spring's round-robin balancer as a list of
  * one. The application's {@link ServiceInstanceListSupplier} chain runs first, so hints, API
  * versions, sticky sessions and weights work as usual. The {@link Balancer} then chooses among the
- * remaining instances. Thread-safe.
+ * remaining instances. A call that is marked for a lane with this service skips both. Thread-safe.
  */
 final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     private final ServiceBalancer service;
     private final InstanceLookup lookup;
     private final CallReporter reporter;
+    private final Lanes lanes;
 
     /**
      * The application's chain of instance suppliers, which applies rules such as hints and sticky
@@ -66,8 +69,11 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
             ServiceBalancer service,
             InstanceLookup lookup,
             CallReporter reporter,
+            Lanes lanes,
             LoadBalancerZoneConfig zone) {
         super(supplier);
+        this.lanes = lanes;
+        reporter.trustChoices();
         this.service = service;
         this.lookup = lookup;
         this.reporter = reporter;
@@ -95,10 +101,28 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     @SuppressWarnings("rawtypes")
     public Flux<List<ServiceInstance>> get(Request request) {
         Target resent = ConnectRetry.failedTarget();
-        return Mono.deferContextual(context -> choose(attempt(request, resent, context))).flux();
+        return Mono.deferContextual(
+                        context -> {
+                            IncomingHeaders incoming = IncomingHeaders.current(context);
+                            Attempt attempt = attempt(request, resent, context, incoming);
+                            String lane = CallHeaders.laneOf(lanes, request, incoming);
+                            Optional<ServiceInstance> inLane =
+                                    lane == null
+                                            ? Optional.empty()
+                                            : lanes.balancers()
+                                                    .pick(service.service(), lane, attempt.tried);
+                            return inLane.isPresent()
+                                    ? Mono.just(List.of(inLane.get()))
+                                    : choose(attempt);
+                        })
+                .flux();
     }
 
-    private Attempt attempt(Request<?> request, @Nullable Target resent, ContextView context) {
+    private Attempt attempt(
+            Request<?> request,
+            @Nullable Target resent,
+            ContextView context,
+            IncomingHeaders incoming) {
         List<Target> tried = new ArrayList<>(GatewayAttempts.tried(request));
         if (resent != null) {
             tried.add(resent);
@@ -114,8 +138,8 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
         }
         boolean staysInSite =
                 lookup.hasOtherSites()
-                        && (FailoverHeader.isOn(request, service.service())
-                                || FailoverHeader.hasArrived(service.service(), context));
+                        && (CallHeaders.isFailover(request, service.service())
+                                || incoming.isFailoverOf(service.service()));
         return new Attempt(request, tried, staysInSite);
     }
 

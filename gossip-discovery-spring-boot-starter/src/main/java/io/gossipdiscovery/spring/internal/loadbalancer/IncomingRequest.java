@@ -1,8 +1,8 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
 
-import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
@@ -17,18 +17,9 @@ import reactor.util.context.ContextView;
  * request can read it.
  */
 public final class IncomingRequest {
-    private final @Nullable String failoverHeader;
     private volatile boolean hasHungUp;
 
-    private IncomingRequest(@Nullable String failoverHeader) {
-        this.failoverHeader = failoverHeader;
-    }
-
-    /** Returns the value of the {@link FailoverHeader}, or null if there is none. */
-    static @Nullable String failoverHeader(ContextView context) {
-        IncomingRequest request = context.getOrDefault(IncomingRequest.class, null);
-        return request == null ? null : request.failoverHeader;
-    }
+    private IncomingRequest() {}
 
     /**
      * Determines why a call was cancelled: either a time limiter fired, or the client of the
@@ -40,19 +31,21 @@ public final class IncomingRequest {
     }
 
     /**
-     * Puts an {@link IncomingRequest} into the Reactor context of each request, and records whether
-     * the client disconnects. The server signals a disconnect by cancelling the request. This
-     * filter runs first, so that it cannot mistake a cancellation by another filter for a
-     * disconnect.
+     * Puts an {@link IncomingRequest} and the {@link IncomingHeaders} into the Reactor context of
+     * each request, and records whether the client disconnects. The server signals a disconnect by
+     * cancelling the request. This filter runs first, so that it cannot mistake a cancellation by
+     * another filter for a disconnect.
      */
     public static final class Filter implements WebFilter, Ordered {
         @Override
         public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-            IncomingRequest request =
-                    new IncomingRequest(
-                            exchange.getRequest().getHeaders().getFirst(FailoverHeader.NAME));
+            IncomingRequest request = new IncomingRequest();
+            IncomingHeaders headers = IncomingHeaders.of(exchange.getRequest().getHeaders());
             return chain.filter(exchange)
-                    .contextWrite(context -> context.put(IncomingRequest.class, request))
+                    .contextWrite(
+                            context ->
+                                    context.put(IncomingRequest.class, request)
+                                            .put(IncomingHeaders.class, headers))
                     .doOnCancel(() -> request.hasHungUp = true);
         }
 

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
+import io.gossipdiscovery.spring.internal.lane.Lanes;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -64,6 +65,7 @@ public final class LoadBalancerPostProcessor implements BeanPostProcessor {
                 beans.getBean(ServiceBalancer.class),
                 beans.getBean(InstanceLookup.class),
                 beans.getBean(CallReporter.class),
+                beans.getBean(Lanes.class),
                 beans.getBean(LoadBalancerZoneConfig.class));
     }
 }

@@ -27,7 +27,10 @@ import java.net.URI;
 public final class RetryingMvcGateway implements ProxyExchange {
     private final ProxyExchange sender;
 
-    public RetryingMvcGateway(ProxyExchange sender) {
+    private final CallHeaders headers;
+
+    public RetryingMvcGateway(ProxyExchange sender, CallHeaders headers) {
+        this.headers = headers;
         this.sender = sender;
     }
 
@@ -59,7 +62,7 @@ public final class RetryingMvcGateway implements ProxyExchange {
                 sender.request(request.getServerRequest())
                         .method(request.getMethod())
                         .uri(url)
-                        .headers(FailoverHeader.addTo(request.getHeaders(), next));
+                        .headers(headers.ofGateway(request.getHeaders(), next));
         request.getResponseConsumers().forEach(second::responseConsumer);
         // Only the start of the retry is reported here. The load balancer's filter reports its end.
         first.reporter().onStartRequest(first.request(), new DefaultResponse(next));

@@ -16,6 +16,7 @@ import java.util.List;
 
 /** Adds {@link ConnectRetry} to {@code WebClient}, and reports cancelled calls. */
 public class RetryingWebClientFilter extends ReactorLoadBalancerExchangeFilterFunction {
+    private final CallHeaders.ForWebClient headers;
     private final @Nullable ConnectRetry connectRetry;
 
     /**
@@ -26,13 +27,19 @@ public class RetryingWebClientFilter extends ReactorLoadBalancerExchangeFilterFu
     public RetryingWebClientFilter(
             ReactiveLoadBalancer.Factory<ServiceInstance> loadBalancers,
             List<LoadBalancerClientRequestTransformer> transformers,
+            CallHeaders.ForWebClient headers,
             @Nullable ConnectRetry connectRetry) {
         super(loadBalancers, transformers);
+        this.headers = headers;
         this.connectRetry = connectRetry;
     }
 
     @Override
     public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
+        return Mono.deferContextual(context -> send(headers.withMark(request, context), next));
+    }
+
+    private Mono<ClientResponse> send(ClientRequest request, ExchangeFunction next) {
         if (connectRetry == null) {
             return WebClientAttempt.of(List.of(), () -> super.filter(request, next));
         }

@@ -18,15 +18,23 @@ import java.util.List;
  * is told when a request is cancelled. Spring Cloud itself does not report cancellations.
  */
 public class SpringRetryWebClientFilter extends RetryableLoadBalancerExchangeFilterFunction {
+    private final CallHeaders.ForWebClient headers;
+
     public SpringRetryWebClientFilter(
             LoadBalancerRetryPolicy.Factory policies,
             ReactiveLoadBalancer.Factory<ServiceInstance> loadBalancers,
-            List<LoadBalancerClientRequestTransformer> transformers) {
+            List<LoadBalancerClientRequestTransformer> transformers,
+            CallHeaders.ForWebClient headers) {
         super(policies, loadBalancers, transformers);
+        this.headers = headers;
     }
 
     @Override
     public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
-        return WebClientAttempt.of(List.of(), () -> super.filter(request, next));
+        return Mono.deferContextual(
+                context ->
+                        WebClientAttempt.of(
+                                List.of(),
+                                () -> super.filter(headers.withMark(request, context), next)));
     }
 }

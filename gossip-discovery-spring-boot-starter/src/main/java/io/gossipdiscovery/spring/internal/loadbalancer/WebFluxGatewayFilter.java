@@ -19,9 +19,16 @@ import reactor.core.publisher.Mono;
 
 /**
  * A filter for Spring Cloud Gateway on WebFlux. It tells the load balancer when a call is
- * cancelled, and adds the {@link FailoverHeader} to the gateway's outgoing requests.
+ * cancelled, and writes the {@link CallHeaders} of the gateway's outgoing requests.
  */
 public final class WebFluxGatewayFilter implements GlobalFilter, HttpHeadersFilter, Ordered {
+
+    private final CallHeaders writer;
+
+    public WebFluxGatewayFilter(CallHeaders writer) {
+        this.writer = writer;
+    }
+
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
         Attempt attempt = GatewayAttempts.latest(exchange.getAttributes());
@@ -85,7 +92,7 @@ public final class WebFluxGatewayFilter implements GlobalFilter, HttpHeadersFilt
     @Override
     public HttpHeaders filter(HttpHeaders headers, ServerWebExchange exchange) {
         Attempt attempt = GatewayAttempts.latest(exchange.getAttributes());
-        return attempt == null ? headers : FailoverHeader.addTo(headers, attempt.instance());
+        return writer.ofGateway(headers, attempt == null ? null : attempt.instance());
     }
 
     /** Runs directly after the load balancer. */

@@ -10,7 +10,8 @@
  *       failures with {@code ConnectionCheck}, and logs events through {@code BalancerNodeAdapter}.
  *   <li>The {@code Retrying} classes retry safe requests that could not connect, using {@code
  *       ConnectRetry} for HTTP clients and {@code GatewayAttempts} for gateways.
- *   <li>{@code FailoverHeader} prevents calls from looping between sites.
+ *   <li>{@code CallHeaders} keeps calls from looping between sites, and passes on the marks of
+ *       lanes.
  * </ul>
  */
 @NullMarked

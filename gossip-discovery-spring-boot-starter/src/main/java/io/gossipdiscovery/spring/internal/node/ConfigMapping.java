@@ -22,6 +22,7 @@ import io.gossipdiscovery.internal.config.Setting;
 import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.model.ServiceLane;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
 import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
@@ -202,6 +203,16 @@ public final class ConfigMapping {
         Map<String, String> labels = new TreeMap<>();
         label(labels, NodeMetadata.REGION, properties.region());
         label(labels, NodeMetadata.ZONE, properties.zone());
+        String lane = properties.lane();
+        if (StringUtils.hasText(lane)) {
+            if (!ServiceLane.isName(lane)) {
+                throw new InvalidGossipPropertyException(
+                        PREFIX + ".lane",
+                        "is '" + lane + "', which is not the name of a lane",
+                        ServiceLane.NAME_RULE);
+            }
+            labels.put(NodeMetadata.LANE, lane);
+        }
         return labels;
     }
 

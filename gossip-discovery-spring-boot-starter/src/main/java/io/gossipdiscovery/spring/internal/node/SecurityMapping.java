@@ -4,7 +4,11 @@ import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryPrope
 
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityConfig;
+import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
+import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.KeySource;
+import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
+import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.spi.FileProperty;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
@@ -38,8 +42,21 @@ final class SecurityMapping {
     /** Reads the keys, so that the application does not start with an invalid one. */
     static void requireValidKeys(NodeConfig config) {
         boolean isFile = !config.security().keyFile().isBlank();
-        explained(
-                isFile ? "security.key-file" : "security.key", () -> new KeySource(config).read());
+        KeyRing keys =
+                explained(
+                        isFile ? "security.key-file" : "security.key",
+                        () -> new KeySource(config).read());
+        String lane = config.labels().get(NodeMetadata.LANE);
+        if (lane != null
+                && new LaneMarks(keys, config.bind().isLoopback()).create(lane).isEmpty()) {
+            throw new InvalidGossipPropertyException(
+                    PREFIX + ".lane",
+                    "is set, but beyond loopback, lanes need a key that signs their marks",
+                    "Set "
+                            + PREFIX
+                            + ".security.key in all applications. "
+                            + EncryptionKey.HOW_TO_CREATE);
+        }
     }
 
     private static void requireResolved(String property, String value) {

@@ -32,6 +32,8 @@ import java.util.Map;
  * @param join How long the application waits for other nodes at startup.
  * @param region Region in which this application runs. Callers see it as metadata 'region'.
  * @param zone Availability zone in which this application runs. Callers see it as metadata 'zone'.
+ * @param lane Lane in which this application runs, such as 'pr-42'. It then gets only the requests
+ *     that are marked for that lane. Lanes are a preview.
  * @param serviceName Name under which callers find this application. Default is
  *     spring.application.name.
  * @param instanceId Id of this instance, unique in the cluster. Default is the service name and 8
@@ -63,6 +65,7 @@ public record GossipDiscoveryProperties(
         @NestedConfigurationProperty @DefaultValue JoinProperties join,
         @Nullable String region,
         @Nullable String zone,
+        @Nullable String lane,
         @Nullable String serviceName,
         @Nullable String instanceId,
         @DefaultValue Map<String, String> metadata,
@@ -101,6 +104,7 @@ public record GossipDiscoveryProperties(
                 defaults(Advertise.class),
                 null,
                 defaults(JoinProperties.class),
+                null,
                 null,
                 null,
                 null,

@@ -10,6 +10,7 @@ import org.springframework.core.env.Environment;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -71,6 +72,8 @@ public enum OldRegistryOptOutCheck {
 
     private static final Pattern OUT_OF_SERVICE = Pattern.compile("out.?of.?service");
 
+    private static final Pattern PRODUCT = Pattern.compile("eureka|consul|nacos|zookeeper");
+
     private static final Logger log = LoggerFactory.getLogger(OldRegistryOptOutCheck.class);
 
     private final String gossipProperty;
@@ -91,7 +94,10 @@ public enum OldRegistryOptOutCheck {
      */
     public void check(Environment environment, BindConfig bind) {
         Binder binder = Binder.get(environment);
-        if (!value(binder, gossipProperty).isEmpty() || TestIsolation.isIsolated(environment)) {
+        // A lane instance has to opt out of the other registry, so its intent is clear.
+        if (!value(binder, gossipProperty).isEmpty()
+                || !value(binder, "gossip.discovery.lane").isEmpty()
+                || TestIsolation.isIsolated(environment)) {
             return;
         }
         properties.stream()
@@ -110,6 +116,20 @@ public enum OldRegistryOptOutCheck {
         Binder binder = Binder.get(environment);
         return INITIAL_STATUS.properties.stream()
                 .anyMatch(it -> OUT_OF_SERVICE.matcher(value(binder, it)).matches());
+    }
+
+    /**
+     * Returns whether a property keeps the application out of the registry that this class serves.
+     */
+    public static boolean staysOutOf(Class<?> registry, Environment environment) {
+        Binder binder = Binder.get(environment);
+        Matcher product = PRODUCT.matcher(registry.getName());
+        return product.find()
+                && REGISTRATION.properties.stream()
+                        .anyMatch(
+                                it ->
+                                        it.contains(product.group())
+                                                && OFF.matcher(value(binder, it)).matches());
     }
 
     private void report(String property, String value, boolean isLoopback) {

@@ -169,6 +169,22 @@ class ConfigMappingTest {
     }
 
     @Test
+    void aLaneNeedsAValidNameAndAKeyBeyondLoopback() {
+        assertThat(map("lane=pr-42").labels()).isEqualTo(Map.of("gossip.lane", "pr-42"));
+        assertThat(map("lane=").labels()).isEmpty();
+        assertThat(map("lane=pr-42", "bind.address=10.0.0.7", "security.key=" + KEY).labels())
+                .hasSize(1);
+        for (String name : List.of("PR-42", "feature/x", "-a", "a.b", "a".repeat(64))) {
+            assertThatExceptionOfType(InvalidGossipPropertyException.class)
+                    .isThrownBy(() -> map("lane=" + name))
+                    .withMessageContaining("gossip.discovery.lane is '" + name);
+        }
+        assertThatExceptionOfType(InvalidGossipPropertyException.class)
+                .isThrownBy(() -> map("lane=pr-42", "bind.address=10.0.0.7", "security.mode=none"))
+                .withMessageContaining("lanes need a key");
+    }
+
+    @Test
     void configuredTimingsReplaceThoseOfThePreset() {
         NodeConfig config =
                 map(

@@ -52,7 +52,7 @@ import java.util.regex.Pattern;
             "",
             "If the cluster has a key, set it in the environment variable",
             Gossip.KEY_VARIABLE + ", or use --key-file.",
-            "A read-only key is enough, except for agent."
+            "A read-only key is enough, except for agent and lane."
         },
         subcommands = {
             MembersCommand.class,
@@ -65,6 +65,7 @@ import java.util.regex.Pattern;
             SettingsCommand.class,
             ReachCommand.class,
             WaitCommand.class,
+            LaneCommand.class,
             DebugCommand.class,
             ReadOnlyKeyCommand.class,
             AgentCommand.class
@@ -203,6 +204,10 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
                         ? command.options().stream().map(OptionSpec::longestName).toList()
                         : List.copyOf(command.subcommands().keySet());
         return "." + Answer.suggestion(argument, known);
+    }
+
+    void printError(String message) {
+        printError(spec.commandLine(), message);
     }
 
     private static void printError(CommandLine command, String message) {

@@ -9,6 +9,7 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.ProblemKind;
+import io.gossipdiscovery.model.ServiceLane;
 
 import picocli.CommandLine.Command;
 
@@ -68,6 +69,15 @@ final class MembersCommand extends ClusterCommand {
         List<Instance> instances =
                 isNameless ? recentlyTerminated.ofNode(member.id()) : member.instances();
         List<String> names = new ArrayList<>(instances.stream().map(Instance::name).toList());
+        member.lane()
+                .ifPresent(
+                        lane ->
+                                member.laneInstances()
+                                        .forEach(
+                                                it ->
+                                                        names.add(
+                                                                new ServiceLane(it.name(), lane)
+                                                                        .toString())));
         List<String> linked =
                 sites.stream()
                         .filter(

@@ -11,10 +11,12 @@ import io.gossipdiscovery.cli.internal.RecentlyTerminatedInstances;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.ClientView;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.report.TerminatedInstance;
 import io.gossipdiscovery.internal.report.TerminatedInstance.Cause;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
+import io.gossipdiscovery.model.ServiceLane;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -33,7 +35,7 @@ import java.util.SortedSet;
             "if calls to one fail, or if a bridge is full or keeps instances that may have ended.",
             "With a name, the answer is yes if callers can use at least one instance,",
             "and no calls to it or from it fail.",
-            "Failover to another site does not count."
+            "Failover to another site does not count. Lanes are listed, but never change the answer."
         })
 final class ServicesCommand extends ClusterCommand {
     /** Maximum number of recently stopped instances that are listed for a service. */
@@ -64,7 +66,10 @@ final class ServicesCommand extends ClusterCommand {
                     .with(view.problems(PROBLEMS::contains))
                     .with(ClusterCalls.of(cluster, view));
         }
-        if (!known.contains(service) && catalog.all(service).isEmpty()) {
+        if (!known.contains(service)
+                && catalog.all(service).isEmpty()
+                && catalog.lanes().keySet().stream()
+                        .allMatch(it -> catalog.inLane(service, it).isEmpty())) {
             return Answer.unknown("No service is called " + service + ".", service, known);
         }
         String name = known.contains(service) ? known.tailSet(service).first() : service;
@@ -101,13 +106,29 @@ final class ServicesCommand extends ClusterCommand {
     /**
      * Lists the instances of the given services. The command succeeds if none of the services is
      * down.
+     *
+     * @param isNamed whether the user has asked for these services only
      */
     private static Answer list(
             Catalog catalog,
             RecentlyTerminatedInstances recentlyTerminated,
             Collection<String> services,
-            boolean withRemote) {
-        Table table = table(catalog, recentlyTerminated, services, withRemote);
+            boolean isNamed) {
+        Table table = table(catalog, recentlyTerminated, services, isNamed);
+        catalog.lanes()
+                .forEach(
+                        (lane, inLane) ->
+                                inLane.forEach(
+                                        (service, entries) -> {
+                                            if (!isNamed
+                                                    || services.stream()
+                                                            .anyMatch(service::equalsIgnoreCase)) {
+                                                addLane(
+                                                        table,
+                                                        new ServiceLane(service, lane),
+                                                        entries);
+                                            }
+                                        }));
         List<String> down =
                 services.stream().filter(it -> ClusterView.isDown(catalog, it)).toList();
         List<String> text = new ArrayList<>(table.text());
@@ -168,6 +189,23 @@ final class ServicesCommand extends ClusterCommand {
                                             "no: it " + RecentlyTerminatedInstances.how(it)));
         }
         return table;
+    }
+
+    private static void addLane(Table table, ServiceLane name, List<CatalogEntry> entries) {
+        Selection selection = Router.create().selectInLane(entries);
+        for (CatalogEntry it : entries) {
+            Instance instance = it.instance();
+            table.add(
+                    name.toString(),
+                    instance.id(),
+                    ClusterView.address(instance),
+                    ClusterView.status(it),
+                    instance.version(),
+                    where(it),
+                    selection.entries().contains(it)
+                            ? "only by marked requests"
+                            : called(selection, it));
+        }
     }
 
     /** An instance counts as restarted if another one has its address or that of its node. */

@@ -5,9 +5,13 @@ import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.RecentlyTerminatedInstances;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.report.NodeSelections;
 import io.gossipdiscovery.internal.report.ReadOnlyRequest;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.ServiceLane;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -54,6 +58,12 @@ final class WaitCommand extends ClusterCommand {
     private String version = "";
 
     @Option(
+            names = "--lane",
+            paramLabel = "LANE",
+            description = "Count the instances in this lane instead of the shared ones")
+    private @Nullable String lane;
+
+    @Option(
             names = "--seen-by",
             paramLabel = "all|one",
             defaultValue = "all",
@@ -69,6 +79,9 @@ final class WaitCommand extends ClusterCommand {
 
     @Override
     Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
+        if (lane != null && !ServiceLane.isName(lane)) {
+            throw gossip.wrongUsage("--lane is not the name of a lane. " + ServiceLane.NAME_RULE);
+        }
         long deadline = System.nanoTime() + Duration.ofSeconds(timeout).toNanos();
         while (true) {
             boolean isLast = System.nanoTime() >= deadline;
@@ -90,7 +103,18 @@ final class WaitCommand extends ClusterCommand {
     private Answer count(ClusterClient cluster, boolean isLast)
             throws ClusterClient.NoAnswerException, InterruptedException {
         ClusterView first = cluster.view(Optional.of(service));
-        List<Address> callers = seenBy == SeenBy.ALL ? first.live() : List.of(first.node());
+        // A sleeping laptop in some other lane must not hold up a deployment.
+        List<Address> all =
+                first.members().stream()
+                        .filter(
+                                it ->
+                                        it.status().isLive()
+                                                && it.lane()
+                                                        .filter(name -> !name.equals(lane))
+                                                        .isEmpty())
+                        .map(it -> it.id().address())
+                        .toList();
+        List<Address> callers = seenBy == SeenBy.ALL ? all : List.of(first.node());
         ReadOnlyRequest.Selections request = new ReadOnlyRequest.Selections(Optional.of(service));
         Map<Address, NodeSelections> views =
                 seenBy == SeenBy.ALL
@@ -110,11 +134,14 @@ final class WaitCommand extends ClusterCommand {
                 text.add(caller + " does not answer");
             } else if (count < instances) {
                 byCount.computeIfAbsent(count, key -> new ArrayList<>()).add(caller.toString());
-            } else if (seenBy == SeenBy.ALL && !callers.containsAll(view.live())) {
+            } else if (seenBy == SeenBy.ALL && !first.live().containsAll(view.live())) {
                 text.add(caller + " knows new nodes, which were not asked yet");
             }
         }
-        if (isLast && !byCount.isEmpty() && views.values().stream().noneMatch(this::knowsService)) {
+        if (isLast
+                && lane == null
+                && !byCount.isEmpty()
+                && views.values().stream().noneMatch(this::knowsService)) {
             SortedSet<String> known =
                     RecentlyTerminatedInstances.of(cluster, first).services(first);
             text.add(
@@ -144,10 +171,10 @@ final class WaitCommand extends ClusterCommand {
                     "%d of %d nodes would call at least %d %s of %s"
                             .formatted(
                                     callers.size(),
-                                    first.live().size(),
+                                    all.size(),
                                     instances,
                                     instances == 1 ? "instance" : "instances",
-                                    service));
+                                    lane == null ? service : service + " in the lane " + lane));
         }
         return new Answer(isYes, data, text);
     }
@@ -161,7 +188,10 @@ final class WaitCommand extends ClusterCommand {
      * as a last resort or by failover do not count.
      */
     private long count(NodeSelections view) {
-        Selection selection = view.catalog().select(service);
+        Selection selection =
+                lane == null
+                        ? view.catalog().select(service)
+                        : Router.create().selectInLane(view.catalog().inLane(service, lane));
         return selection.isLastResort() || selection.failover().isPresent()
                 ? 0
                 : selection.entries().stream()

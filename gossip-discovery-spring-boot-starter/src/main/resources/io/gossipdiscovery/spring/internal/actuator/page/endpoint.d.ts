@@ -38,6 +38,7 @@ export interface ClusterDescriptor {
     members?: MemberDescriptor[];
     services?: Record<string, InstanceDescriptor[]>;
     absent?: ServiceDescriptor[];
+    lanes?: LaneDescriptor[];
     sites?: SitesDescriptor;
     events?: EventDescriptor[];
     counters?: Record<string, number>;
@@ -250,6 +251,12 @@ export type InstanceStatus =
     | 'OUT_OF_SERVICE'
     | 'DOWN'
     | 'UNKNOWN';
+
+export interface LaneDescriptor {
+    service: string;
+    lane: string;
+    instances: InstanceDescriptor[];
+}
 
 export interface LinkDescriptor {
     name: string;

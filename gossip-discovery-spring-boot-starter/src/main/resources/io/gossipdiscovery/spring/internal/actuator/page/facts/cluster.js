@@ -25,7 +25,7 @@ export function readCluster(report, callGraph) {
     const memberOf = it => (it.ended ? formerMember(it.ended) : memberAt(it.node));
     const self = memberAt(report.self.address);
     const live = members.filter(member => member.status !== 'DEAD');
-    const withoutServices = live.filter(member => !member.services.length);
+    const withoutServices = live.filter(member => !member.services.length && !member.labels['gossip.lane']);
     const callers = withoutServices.filter(
         member => Date.parse(report.time) - member.started > TIME_TO_ANNOUNCE,
     );
@@ -52,6 +52,7 @@ export function readCluster(report, callGraph) {
         instances,
         services: Object.keys(report.services),
         absent: report.absent.map(it => ({ ...it, since: toTime(it.since), failingSince: toTime(it.failingSince) })),
+        lanes: report.lanes ?? [],
         home: report.sites?.home,
         homeWeight: report.sites?.homeWeight ?? 100,
         sites: report.sites?.others ?? [],

@@ -6,6 +6,7 @@ import { failoverState } from '../facts/sites.js';
 import { registrarText, shapeOf, stateText } from '../facts/states.js';
 import { duration } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
+import { drawLanes, lanesOf } from './lanes.js';
 import { inPlaces, tileName } from './tiles.js';
 import { canTry } from './try-it.js';
 
@@ -46,6 +47,7 @@ function drawColumn(view, service, all) {
                 ${isOwn && all.length === 1 && canTry(view) && html`
                     <li><span class="expected"></span><span class="soft">Your second instance appears here</span></li>`}
             </ul>
+            ${drawLanes(lanesOf(view.cluster, service))}
         </div>`;
 }
 

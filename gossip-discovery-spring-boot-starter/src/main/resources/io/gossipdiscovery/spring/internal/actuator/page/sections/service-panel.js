@@ -4,6 +4,7 @@ import { edgeFigures, faultsText, gapsText, isSameName, knownSince, sampleText, 
 import { shapeOf } from '../facts/states.js';
 import { countOf } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
+import { drawLanes, laneName, lanesOf } from './lanes.js';
 import { MAX_LINES } from './not-called.js';
 
 /** @import { CallGraph, Edge } from '../endpoint.js' */
@@ -18,6 +19,7 @@ export function drawServicePanel(view) {
     const instances = cluster.instances.filter(it => isSameName(it.service, service));
     const outage = callGraph?.outages.find(it => isSameName(it.service, service));
     const cause = callGraph?.outages.find(it => [...it.callers, ...it.indirectCallers].some(name => isSameName(name, service)));
+    const lanes = cluster.lanes.filter(it => laneName(it) === service).concat(lanesOf(cluster, service));
     const faulty = instances.filter(it => it.faults.length);
     return html`
         <aside aria-labelledby="panel-title">
@@ -32,6 +34,7 @@ export function drawServicePanel(view) {
                     ${cause && cause !== outage && html`Its own calls fail${outage && ' too'}. Look at ${drawLink(cause.service)} first.`}
                 </p>
                 ${callGraph ? drawPicture(view, callGraph, instances) : html`<p class="soft">${view.areCallsUnknown ? UNKNOWN_CALLS : 'Asking the members…'}</p>`}
+                ${drawLanes(lanes, lanes.length)}
                 ${faulty.length > 0 && html`
                     <h3>What callers report</h3>
                     <ul class="hints">
@@ -60,18 +63,20 @@ function drawLink(service) {
  * @param {CallGraph} graph
  * @param {Instance[]} instances
  */
-function drawPicture({ service, now }, graph, instances) {
-    const callers = graph.edges.filter(it => isSameName(it.service, service));
+function drawPicture({ service, cluster, now }, graph, instances) {
+    const lane = cluster.lanes.find(it => laneName(it) === service);
+    const names = [service, ...lanesOf(cluster, service).map(laneName)];
+    const callers = graph.edges.filter(it => names.some(name => isSameName(it.service, name)));
     // An application with several services calls under the name of its first one.
     const applications = [service, ...new Set(instances.flatMap(it => it.member.services.slice(0, 1)))];
     const callees = graph.edges.filter(it => applications.some(name => isSameName(it.caller, name)));
     const since = knownSince(graph, now);
-    const running = instances.filter(it => it.state !== 'DEAD').length;
+    const running = (lane?.instances.filter(it => it.callable) ?? instances.filter(it => it.state !== 'DEAD')).length;
     return html`
         <div class="topology">
             <div class="callers">
                 <h3>Callers</h3>
-                ${drawArrows(callers, it => it.caller, now) || html`<p class="soft">No caller with the starter since ${since}.</p>`}
+                ${drawArrows(callers, it => it.caller, now, service) || html`<p class="soft">No caller with the starter since ${since}.</p>`}
             </div>
             <div class=${callers.some(it => it.failingMembers) ? 'middle fails' : 'middle'}>
                 <b>${service}</b>
@@ -79,7 +84,7 @@ function drawPicture({ service, now }, graph, instances) {
             </div>
             <div class="callees">
                 <h3>It calls</h3>
-                ${drawArrows(callees, it => it.service, now) || html`<p class="soft">No call through the starter since ${since}.</p>`}
+                ${drawArrows(callees, it => it.service, now, service) || html`<p class="soft">No call through the starter since ${since}.</p>`}
             </div>
         </div>
         <p class="soft note">
@@ -94,18 +99,20 @@ function drawPicture({ service, now }, graph, instances) {
  * @param {Edge[]} edges
  * @param {(edge: Edge) => string} nameOf returns the end of the arrow that is not the shown service
  * @param {number} now
+ * @param {string} shown
  */
-function drawArrows(edges, nameOf, now) {
+function drawArrows(edges, nameOf, now, shown) {
     const sorted = edges.toSorted((a, b) => Number(!a.failingMembers) - Number(!b.failingMembers));
     return edges.length > 0 && html`
         <ul>
             ${sorted.map(edge => {
                 const [rate, failed] = edgeFigures(edge, now);
+                const lane = ![shown, nameOf(edge)].includes(edge.service) && edge.service.split('@')[1];
                 return html`
-                    <li key=${nameOf(edge)} data-service=${nameOf(edge)} class=${edge.failingMembers ? 'fails' : edge.calls ? '' : 'idle'}>
+                    <li key=${`${edge.caller} ${edge.service}`} data-service=${nameOf(edge)} class=${edge.failingMembers ? 'fails' : edge.calls ? '' : 'idle'}>
                         <button class="plain">${nameOf(edge)}</button>
                         <span class="arrow">${edge.failingMembers > 0 && drawShape('failing')}</span>
-                        <small>${rate}</small>
+                        <small>${lane && html`<b>to lane ${lane}</b>, `}${rate}</small>
                         <small>${edge.failingMembers ? html`<b>${failed}</b>` : failed}</small>
                         <small>${edge.members > 1 && `from ${countOf(edge.members, 'instance')}`}</small>
                     </li>`;

@@ -5,6 +5,7 @@ import { failoverState } from '../facts/sites.js';
 import { shapeOf, STATES } from '../facts/states.js';
 import { countOf } from '../facts/text.js';
 import { drawShape, html, memoize } from '../lib/draw.js';
+import { drawLanes, lanesOf } from './lanes.js';
 import { inPlaces, tileName } from './tiles.js';
 
 /** @import { FailoverDescriptor } from '../endpoint.js' */
@@ -53,6 +54,7 @@ export const drawServiceTable = memoize((rows, cluster, layout, shown, keepGaps,
                                 ? zones.map(zone => drawCell(service, zone, inZone(all, zone), shown, keepGaps))
                                 : drawAbsent(cluster.absent.find(it => it.name === service))}
                             ${all.length > 0 && drawFailover(cluster.failovers.get(service))}
+                            ${drawLaneCell(cluster, service)}
                         </tr>`)}
                 </tbody>
             </table>
@@ -126,6 +128,15 @@ function drawAbsent(service) {
 /** @param {FailoverDescriptor | undefined} failover */
 function drawFailover(failover) {
     return failover && drawWords(failoverState(failover));
+}
+
+/**
+ * @param {Cluster} cluster
+ * @param {string} service
+ */
+function drawLaneCell(cluster, service) {
+    const lanes = drawLanes(lanesOf(cluster, service));
+    return lanes && html`<td role="cell" class="with-lanes">${lanes}</td>`;
 }
 
 /** @param {{ shape: string, text: string }} state */

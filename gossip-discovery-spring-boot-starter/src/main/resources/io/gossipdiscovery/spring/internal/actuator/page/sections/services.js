@@ -7,6 +7,7 @@ import { html, memoize } from '../lib/draw.js';
 import { drawServiceColumns } from './service-columns.js';
 import { drawServiceTable } from './service-table.js';
 
+/** @import { LaneDescriptor } from '../endpoint.js' */
 /** @import { AbsentService, Instance, Layout, Row, View } from '../types.js' */
 
 const MAX_FEW = 12;
@@ -27,7 +28,7 @@ export function layoutFor(instances, absent) {
 
 /** @param {View} view */
 export function drawServices(view) {
-    const rows = rowsOf(view.instances, view.absent);
+    const rows = rowsOf(view.instances, view.absent, view.query ? undefined : view.cluster.lanes);
     return view.layout === 'few'
         ? drawServiceColumns(view, rows)
         : drawServiceTable(
@@ -43,11 +44,13 @@ export function drawServices(view) {
 /**
  * Returns [service, instances] by name. Members without a service come last.
  *
- * @type {(instances: Instance[], absent: AbsentService[]) => Row[]}
+ * @type {(instances: Instance[], absent: AbsentService[], lanes?: LaneDescriptor[]) => Row[]}
  */
-const rowsOf = memoize((instances, absent) => {
+const rowsOf = memoize((instances, absent, lanes = []) => {
     const rows = Map.groupBy(instances, it => it.service);
     absent.forEach(({ name }) => rows.set(name, rows.get(name) ?? []));
+    const shared = new Set([...rows.keys()].map(name => name.toLowerCase()));
+    lanes.filter(it => !shared.has(it.service)).forEach(it => rows.set(it.service, []));
     return [...rows].sort(([a], [b]) => Number(!a) - Number(!b) || compareNames(a, b));
 });
 

@@ -2,6 +2,9 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import feign.Request;
 
+import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
+import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
+
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.openfeign.loadbalancer.LoadBalancerFeignRequestTransformer;
 
@@ -10,17 +13,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Adds the {@link FailoverHeader} to the calls of Feign. */
-public final class FeignFailoverHeader implements LoadBalancerFeignRequestTransformer {
+/** Writes the {@link CallHeaders} of Feign. */
+public final class FeignCallHeaders implements LoadBalancerFeignRequestTransformer {
+
+    private final CallHeaders writer;
+
+    public FeignCallHeaders(CallHeaders writer) {
+        this.writer = writer;
+    }
+
     @Override
     public Request transformRequest(Request request, ServiceInstance instance) {
-        String value = FailoverHeader.valueFor(instance);
-        if (value == null) {
+        Map<String, List<String>> changes =
+                writer.changes(
+                        instance,
+                        request.headers().get(LaneMarks.HEADER),
+                        IncomingHeaders.current());
+        if (changes.isEmpty()) {
             return request;
         }
         Map<String, Collection<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         headers.putAll(request.headers());
-        headers.put(FailoverHeader.NAME, List.of(value));
+        headers.putAll(changes);
+        headers.values().removeIf(Collection::isEmpty);
         return Request.create(
                 request.httpMethod(),
                 request.url(),

@@ -6,11 +6,17 @@ import org.springframework.cloud.gateway.server.mvc.filter.HttpHeadersFilter.Req
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.servlet.function.ServerRequest;
 
-/** Adds the {@link FailoverHeader} to the calls of Spring Cloud Gateway on WebMVC. */
-public final class MvcGatewayFailoverHeader implements RequestHttpHeadersFilter {
+/** Writes the {@link CallHeaders} of Spring Cloud Gateway on WebMVC. */
+public final class MvcGatewayCallHeaders implements RequestHttpHeadersFilter {
+    private final CallHeaders writer;
+
+    public MvcGatewayCallHeaders(CallHeaders writer) {
+        this.writer = writer;
+    }
+
     @Override
     public HttpHeaders apply(HttpHeaders headers, ServerRequest request) {
         Attempt attempt = GatewayAttempts.latest(request.attributes());
-        return attempt == null ? headers : FailoverHeader.addTo(headers, attempt.instance());
+        return writer.ofGateway(headers, attempt == null ? null : attempt.instance());
     }
 }

@@ -1,0 +1,84 @@
+package io.gossipdiscovery.cli.internal.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
+import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class LaneCommandTest {
+
+    private static final String KEY = EncryptionKey.generate();
+
+    private final TestCluster cluster = new TestCluster(KEY);
+    private final RunningNode shared = cluster.start("orders", "");
+    private final RunningNode inLane = cluster.startInLane("orders", "pr-42");
+
+    @AfterEach
+    void close() {
+        inLane.close();
+        cluster.close();
+    }
+
+    @Test
+    void onlyTheKeyOfTheClusterYieldsTheHeader() {
+        Result result = cluster.run("lane", "pr-42");
+        assertThat(result.code()).isZero();
+        assertThat(result.out()).startsWith("Gossip-Lane: ");
+        assertThat(shared.diagnostics().laneMarks().verify(result.out().strip().split(" ")[1]))
+                .isEqualTo("pr-42");
+
+        Result readOnly = cluster.runWithKey(EncryptionKey.readOnlyText(KEY), "lane", "pr-42");
+        assertThat(readOnly.code()).isEqualTo(2);
+        assertThat(readOnly.out()).isEmpty();
+        assertThat(cluster.runWithKey(EncryptionKey.generate(), "lane", "pr-42").code())
+                .isEqualTo(3);
+        assertThat(cluster.run("lane", "PR 42").code()).isEqualTo(2);
+    }
+
+    @Test
+    void aMisspelledLaneIsReported() {
+        Result result = cluster.run("lane", "pr-24");
+
+        assertThat(result.code()).isOne();
+        assertThat(result.err()).contains("The lane pr-24 has no instance");
+    }
+
+    @Test
+    void waitCountsEitherTheLaneOrTheSharedInstances() {
+        assertThat(cluster.run("wait", "orders", "--lane", "pr-42").out())
+                .contains(
+                        "2 of 2 nodes would call at least 1 instance of orders in the lane pr-42");
+        assertThat(cluster.run("wait", "orders", "--lane", "pr-43", "--timeout", "0").code())
+                .isOne();
+        assertThat(cluster.run("wait", "orders", "--instances", "2", "--timeout", "0").code())
+                .isOne();
+        assertThat(cluster.run("wait", "orders").out()).contains("1 of 1 nodes");
+    }
+
+    @Test
+    void aCrashedLaneIsListedButChangesNoExitCode() {
+        assertThat(cluster.run("services").out())
+                .containsPattern("orders@pr-42 .* only by marked requests");
+        assertThat(cluster.run("members").out()).contains("orders-2@pr-42");
+
+        inLane.close();
+        TestCluster.await(
+                () ->
+                        shared.catalog().inLane("orders", "pr-42").get(0).state()
+                                == InstanceState.UNREACHABLE);
+
+        for (Result it :
+                new Result[] {cluster.run("services"), cluster.run("services", "orders")}) {
+            assertThat(it.out()).containsPattern("orders@pr-42 .* unreachable");
+            assertThat(it.code()).isZero();
+        }
+        assertThat(cluster.run("wait", "orders", "--lane", "pr-42", "--timeout", "0").code())
+                .isOne();
+        assertThat(shared.diagnostics().terminatedInstances()).isEmpty();
+    }
+}

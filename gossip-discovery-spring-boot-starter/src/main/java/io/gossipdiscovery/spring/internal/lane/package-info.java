@@ -1,0 +1,16 @@
+/**
+ * Sends the calls that are marked for a lane to its instances.
+ *
+ * <ul>
+ *   <li>{@code IncomingHeaders} carries the mark from an incoming request to the calls that it
+ *       causes.
+ *   <li>{@code Lanes} decides the lane of a call, and the mark that travels with it.
+ *   <li>{@code LaneBalancers} picks within a lane, and keeps the outcome away from the shared
+ *       service.
+ *   <li>{@code OtherRegistryCheck} keeps a lane instance out of other registries.
+ * </ul>
+ */
+@NullMarked
+package io.gossipdiscovery.spring.internal.lane;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,517 @@
+package io.gossipdiscovery.integration;
+
+import static io.gossipdiscovery.integration.Http.LIMIT;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.springframework.boot.WebApplicationType.REACTIVE;
+import static org.springframework.boot.WebApplicationType.SERVLET;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.integration.LaneApplications.Leaf;
+import io.gossipdiscovery.integration.LaneApplications.MvcGateway;
+import io.gossipdiscovery.integration.LaneApplications.Orders;
+import io.gossipdiscovery.integration.LaneApplications.Shop;
+import io.gossipdiscovery.integration.LaneApplications.WebFluxGateway;
+import io.gossipdiscovery.internal.report.CallGraph.Edge;
+import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
+import io.gossipdiscovery.internal.transport.encryption.KeyRing;
+import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
+import io.gossipdiscovery.model.ExternalState;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.SiteLink;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.web.client.RestTemplate;
+
+import reactor.core.publisher.Hooks;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Real applications, three hops behind each gateway: shop calls orders, which calls stock. */
+@TestInstance(Lifecycle.PER_CLASS)
+@ExtendWith(OutputCaptureExtension.class)
+@SuppressWarnings("removal")
+class LanesTest {
+
+    private static final String KEY = EncryptionKey.generate();
+    private static final String SHARED = "shop orders stock";
+    private static final HttpClient CLIENT =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    private final Applications applications = new Applications();
+    private final List<ConfigurableApplicationContext> callers = new ArrayList<>();
+    private ConfigurableApplicationContext stock;
+    private ConfigurableApplicationContext shop;
+    private ConfigurableApplicationContext orders;
+    private ConfigurableApplicationContext withSpringRetry;
+    private List<ConfigurableApplicationContext> gateways;
+    private String mark;
+
+    @BeforeAll
+    void start() {
+        stock = start(SERVLET, "stock", Leaf.class);
+        String outside = "http://127.0.0.1:" + Applications.port(stock);
+        orders = start(REACTIVE, "orders", Orders.class);
+        shop =
+                start(
+                        SERVLET,
+                        "shop",
+                        Shop.class,
+                        "spring.cloud.discovery.client.simple.instances.partner[0].uri=" + outside,
+                        "gossip.discovery.load-balancer.fallback=http://127.0.0.1:"
+                                + Applications.port(orders));
+        withSpringRetry =
+                start(
+                        SERVLET,
+                        "retrying",
+                        Shop.class,
+                        "spring.cloud.loadbalancer.retry.enabled=true");
+        gateways =
+                List.of(
+                        start(
+                                REACTIVE,
+                                "flux",
+                                WebFluxGateway.class,
+                                "outside=" + outside,
+                                "spring.cloud.gateway.server.webflux.enabled=true"),
+                        start(SERVLET, "mvc", MvcGateway.class, "outside=" + outside));
+        callers.addAll(List.of(orders, shop, withSpringRetry));
+        callers.addAll(gateways);
+        startInLane(
+                SERVLET,
+                "stock",
+                "pr-42",
+                Leaf.class,
+                "gossip.discovery.services[0].name=random",
+                "gossip.discovery.services[0].port=1");
+        mark = markOf("pr-42");
+        gateways.forEach(
+                it ->
+                        await().atMost(LIMIT)
+                                .until(() -> get(it, "/chain/whoami").body().equals(SHARED)));
+    }
+
+    @AfterAll
+    void close() {
+        applications.close();
+        Hooks.disableAutomaticContextPropagation();
+    }
+
+    @Test
+    void markedRequestsReachTheLaneAndNoOthersDo() throws Exception {
+        List<Callable<Void>> requests = new ArrayList<>();
+        for (int i = 0; i < 600; i++) {
+            var gateway = gateways.get(i % 2);
+            boolean isMarked = i / 2 % 2 == 0;
+            requests.add(
+                    () -> {
+                        var response =
+                                isMarked
+                                        ? get(gateway, "/chain/whoami", mark)
+                                        : get(gateway, "/chain/whoami");
+                        assertThat(response.body())
+                                .isEqualTo(isMarked ? SHARED + "@pr-42" : SHARED);
+                        return null;
+                    });
+        }
+        runTogether(requests);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "restClient",
+                "restTemplate",
+                "httpInterface",
+                "webClient",
+                "secondWebClient",
+                "returnedMono",
+                "feign",
+                "circuitBreaker",
+                "async",
+                "asyncRestTemplate",
+                "wrappedExecutor",
+                "delayedWebClient",
+                "boundedElastic"
+            })
+    void aWayOfCallingKeepsTheMarkAndLeavesNoneOnItsThreads(String way) throws Exception {
+        boolean isOfWebFlux = way.equals("delayedWebClient") || way.equals("boundedElastic");
+        List<Callable<Void>> requests = new ArrayList<>();
+        for (var caller : isOfWebFlux ? List.of(orders) : List.of(shop, withSpringRetry)) {
+            for (int i = 0; i < 10; i++) {
+                requests.add(
+                        () -> {
+                            assertThat(get(caller, "/way/" + way, mark).body())
+                                    .isEqualTo("stock@pr-42");
+                            assertThat(get(caller, "/way/" + way).body()).isEqualTo("stock");
+                            return null;
+                        });
+            }
+        }
+        runTogether(requests);
+    }
+
+    @Test
+    void anExecutorThatPropagatesNothingLosesTheMark() throws Exception {
+        assertThat(get(shop, "/way/ownExecutor", mark).body()).isEqualTo("stock");
+    }
+
+    @Test
+    void theRequestCarriesTheMarkIfObservationsAreOff() throws Exception {
+        String off = "management.observations.enable.all=false";
+        try (var mvc = start(SERVLET, "quiet", Shop.class, off);
+                var flux = start(REACTIVE, "calm", Orders.class, off)) {
+            assertThat(get(mvc, "/way/restTemplate", mark).body()).isEqualTo("stock@pr-42");
+            assertThat(get(flux, "/way/delayedWebClient", mark).body()).isEqualTo("stock@pr-42");
+        }
+    }
+
+    @Test
+    void aBadMarkChoosesNothingAndIsNotLogged(CapturedOutput output) throws Exception {
+        String cluster = shop.getBean(NodeLifecycle.class).cluster();
+        List<String[]> bad =
+                List.of(
+                        new String[] {"pr-42"},
+                        new String[] {"pr-42."},
+                        new String[] {""},
+                        new String[] {mark.substring(0, mark.length() - 1)},
+                        new String[] {markOf("pr-43").replace("pr-43", "pr-42")},
+                        new String[] {mark, mark},
+                        new String[] {mark, "pr-43"},
+                        new String[] {mark + "," + mark},
+                        new String[] {mark + "A".repeat(4000)},
+                        new String[] {markOf("pr-42", KEY, "another-cluster")},
+                        new String[] {markOf("pr-42", EncryptionKey.generate(), cluster)});
+        int logged = output.length();
+
+        for (String[] marks : bad) {
+            for (var entrance : List.of(gateways.get(0), gateways.get(1), shop)) {
+                assertThat(get(entrance, "/chain/whoami", marks).body()).isEqualTo(SHARED);
+                assertThat(get(entrance, "/chain/mark", marks).body())
+                        .isEqualTo("shop orders none");
+            }
+            assertThat(get(orders, "/chain/whoami", marks).body()).isEqualTo("orders stock");
+        }
+
+        assertThat(output.toString().substring(logged))
+                .doesNotContainIgnoringCase("lane")
+                .doesNotContain("pr-42");
+    }
+
+    @Test
+    void theMarkTravelsOnlyToThisSiteAndToTheFallback() throws Exception {
+        var link = shop.getBean(NodeLifecycle.class).discovery().externalInstances();
+        link.announce(
+                new SiteLink(
+                        "eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, ""));
+        link.register(
+                Instance.of(
+                                "ledger",
+                                "far",
+                                "127.0.0.1",
+                                Integer.parseInt(Applications.port(stock)))
+                        .withRemote(new Instance.Remote("us", true, true, 0)),
+                ExternalState.ELSEWHERE);
+        await().atMost(LIMIT).until(() -> get(shop, "/call/ledger/mark").statusCode() == 200);
+
+        assertThat(get(shop, "/call/ledger/mark", mark).body()).isEqualTo("none");
+        assertThat(get(shop, "/call/partner/mark", mark).body()).isEqualTo("none");
+        assertThat(get(shop, "/call/elsewhere/mark", mark).body())
+                .as("the fallback")
+                .isEqualTo(mark);
+        for (var gateway : gateways) {
+            assertThat(get(gateway, "/mark", mark).body()).isEqualTo("none");
+            assertThat(get(gateway, "/whoami", mark).body())
+                    .as("a filter has removed it")
+                    .isEqualTo("stock");
+            assertThat(get(gateway, "/chain/mark", markOf("absent")).body())
+                    .isEqualTo("shop orders " + markOf("absent"));
+        }
+    }
+
+    @Test
+    void nothingListsTheLaneAndNoOutputHasTheMark(CapturedOutput output) throws Exception {
+        get(shop, "/way/restClient", mark);
+        DiscoveryClient discovery = shop.getBean(DiscoveryClient.class);
+
+        assertThat(discovery.getServices())
+                .noneMatch(it -> it.contains("pr-42"))
+                .doesNotContain("random");
+        assertThat(discovery.getInstances("stock"))
+                .extracting(ServiceInstance::getInstanceId)
+                .containsExactly("stock");
+        assertThat(discovery.getInstances("stock@pr-42")).isEmpty();
+        assertThat(get(shop, "/actuator/gossip/targets").body())
+                .contains("stock")
+                .doesNotContain("pr-42");
+        String secret = mark.substring("pr-42.".length());
+        assertThat(get(shop, "/actuator/gossip?calls=true", mark).body())
+                .contains("\"lane\":\"pr-42\"")
+                .doesNotContain(secret);
+        assertThat(output).doesNotContain(secret);
+    }
+
+    @Test
+    void aLaneInstanceMarksItsOwnCalls() throws Exception {
+        try (var inLane = startInLane(REACTIVE, "orders", "pr-7", Orders.class)) {
+            assertThat(get(inLane, "/chain/mark").body())
+                    .isEqualTo("orders@pr-7 " + markOf("pr-7"));
+            assertThat(
+                            inLane.getBean(RestTemplate.class)
+                                    .getForObject("http://stock/mark", String.class))
+                    .isEqualTo(markOf("pr-7"));
+            assertThat(get(inLane, "/chain/whoami", mark).body())
+                    .isEqualTo("orders@pr-7 stock@pr-42");
+            assertThat(get(gateways.get(0), "/chain/whoami", markOf("pr-7")).body())
+                    .isEqualTo("shop orders@pr-7 stock");
+            await().atMost(LIMIT)
+                    .untilAsserted(
+                            () ->
+                                    assertThat(edges())
+                                            .contains("shop orders@pr-7", "orders@pr-7 stock"));
+        }
+        awaitLane("orders", "pr-7", List::isEmpty);
+        assertThat(get(gateways.get(0), "/chain/whoami", markOf("pr-7")).body()).isEqualTo(SHARED);
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(edges()).noneMatch(it -> it.contains("pr-7")));
+    }
+
+    private List<String> edges() {
+        List<Edge> edges =
+                shop.getBean(NodeLifecycle.class)
+                        .discovery()
+                        .diagnostics()
+                        .callGraph()
+                        .join()
+                        .edges();
+        return edges.stream().map(it -> it.caller() + " " + it.service()).toList();
+    }
+
+    @Test
+    void aBrokenLaneCountsForNoSharedService() throws Exception {
+        for (int i = 0; i < 40; i++) {
+            assertThat(get(gateways.get(i % 2), "/chain/broken", mark).statusCode())
+                    .isGreaterThanOrEqualTo(500);
+        }
+
+        for (var caller : callers) {
+            for (String service : List.of("shop", "orders", "stock")) {
+                var calls =
+                        caller.getBean(ApplicationRouting.class)
+                                .balancer(service)
+                                .flatMap(
+                                        it ->
+                                                it.balancer()
+                                                        .recentCalls()
+                                                        .summary(System.nanoTime()));
+                assertThat(calls.map(it -> it.failures()).orElse(0L)).as(service).isZero();
+            }
+        }
+    }
+
+    @Test
+    void retriesStayInTheLaneAndACrashIsAnErrorUntilARestart(CapturedOutput output)
+            throws Exception {
+        var first = startInLane(SERVLET, "stock", "pr-9", Leaf.class);
+        var second =
+                startInLane(
+                        SERVLET,
+                        "stock",
+                        "pr-9",
+                        Leaf.class,
+                        "gossip.discovery.instance-id=second");
+        awaitLane(
+                "stock", "pr-9", it -> it.size() == 2 && it.stream().allMatch(CatalogEntry::isUp));
+        String mark = markOf("pr-9");
+
+        Applications.stopServer(first);
+        for (int i = 0; i < 4; i++) {
+            for (String way : List.of("restClient", "webClient", "feign")) {
+                assertThat(get(shop, "/way/" + way, mark).body()).as(way).isEqualTo("second");
+            }
+            assertThat(get(withSpringRetry, "/way/restClient", mark).body()).isEqualTo("second");
+            assertThat(get(orders, "/way/delayedWebClient", mark).body()).isEqualTo("second");
+        }
+
+        Applications.kill(first);
+        Applications.kill(second);
+        awaitLane(
+                "stock",
+                "pr-9",
+                it -> it.size() == 1 && it.get(0).state() == InstanceState.UNREACHABLE);
+        assertThat(get(shop, "/way/restClient", mark).statusCode()).isEqualTo(503);
+        assertThat(get(orders, "/way/delayedWebClient", mark).statusCode()).isEqualTo(503);
+        await().atMost(LIMIT)
+                .untilAsserted(
+                        () -> assertThat(output).contains("Calls to stock in the lane pr-9 fail"));
+        assertThat(get(shop, "/way/restClient").body()).isEqualTo("stock");
+
+        try (var third = startInLane(SERVLET, "stock", "pr-9", Leaf.class)) {
+            assertThat(get(shop, "/way/restClient", mark).body())
+                    .isEqualTo(get(third, "/whoami").body());
+        }
+    }
+
+    @Test
+    void aBalancerOfTheApplicationDoesNotSendMarkedCallsPastTheLane() throws Exception {
+        Instance shared =
+                Instance.of(
+                        "random",
+                        "shared",
+                        "127.0.0.1",
+                        Integer.parseInt(Applications.port(stock)));
+        var node = withSpringRetry.getBean(NodeLifecycle.class).discovery();
+        node.register(shared);
+        try {
+            assertThat(get(withSpringRetry, "/call/random/whoami").body()).isEqualTo("stock");
+            assertThat(get(withSpringRetry, "/call/random/whoami", mark).statusCode())
+                    .isEqualTo(503);
+        } finally {
+            node.deregister(shared);
+            await().atMost(LIMIT)
+                    .until(
+                            () ->
+                                    shop.getBean(NodeLifecycle.class)
+                                            .catalog()
+                                            .all("random")
+                                            .isEmpty());
+        }
+    }
+
+    @Test
+    void aLaneInstanceStaysOutOfEureka() {
+        String[] eureka = {"eureka.client.enabled=true", "eureka.client.fetch-registry=false"};
+
+        assertThatThrownBy(() -> startInLane(SERVLET, "stock", "pr-1", Leaf.class, eureka))
+                .hasStackTraceContaining(
+                        "gossip.discovery.lane is set, but this application would also register through EurekaServiceRegistry");
+
+        startInLane(
+                        SERVLET,
+                        "stock",
+                        "pr-1",
+                        Leaf.class,
+                        eureka[0],
+                        eureka[1],
+                        "eureka.client.jersey.enabled=false",
+                        "eureka.client.register-with-eureka=false")
+                .close();
+    }
+
+    private ConfigurableApplicationContext start(
+            WebApplicationType type, String name, Class<?> source, String... properties) {
+        Stream<String> common =
+                Stream.of(
+                        "gossip.discovery.instance-id=" + name,
+                        "gossip.discovery.security.key=" + KEY,
+                        "spring.task.execution.propagate-context=true",
+                        "spring.reactor.context-propagation=auto",
+                        "spring.cloud.openfeign.circuitbreaker.enabled=true",
+                        "resilience4j.timelimiter.configs.default.timeout-duration=60s",
+                        "management.endpoints.web.exposure.include=gossip");
+        return applications.start(
+                type,
+                name,
+                source,
+                Stream.concat(common, Stream.of(properties)).toArray(String[]::new));
+    }
+
+    private ConfigurableApplicationContext startInLane(
+            WebApplicationType type,
+            String name,
+            String lane,
+            Class<?> source,
+            String... properties) {
+        Stream<String> inLane =
+                Stream.of(
+                        "gossip.discovery.lane=" + lane,
+                        "gossip.discovery.instance-id=" + name + "@" + lane);
+        var context =
+                start(
+                        type,
+                        name,
+                        source,
+                        Stream.concat(inLane, Stream.of(properties)).toArray(String[]::new));
+        awaitLane(name, lane, all -> all.stream().anyMatch(it -> it.state() == InstanceState.UP));
+        return context;
+    }
+
+    private void awaitLane(String service, String lane, Predicate<List<CatalogEntry>> condition) {
+        for (var caller : callers) {
+            await().atMost(LIMIT)
+                    .until(
+                            () ->
+                                    caller.getBean(NodeLifecycle.class)
+                                            .catalog()
+                                            .inLane(service, lane),
+                            condition);
+        }
+    }
+
+    private String markOf(String lane) {
+        return markOf(lane, KEY, stock.getBean(NodeLifecycle.class).cluster());
+    }
+
+    private static String markOf(String lane, String key, String cluster) {
+        return new LaneMarks(KeyRing.parse(List.of(key), cluster), false)
+                .create(lane)
+                .orElseThrow();
+    }
+
+    private static HttpResponse<String> get(
+            ConfigurableApplicationContext application, String path, String... marks)
+            throws Exception {
+        var request =
+                HttpRequest.newBuilder(
+                                URI.create(
+                                        "http://127.0.0.1:"
+                                                + Applications.port(application)
+                                                + path))
+                        .timeout(LIMIT);
+        Stream.of(marks).forEach(it -> request.header("Gossip-Lane", it));
+        return CLIENT.send(request.build(), BodyHandlers.ofString());
+    }
+
+    private static void runTogether(List<Callable<Void>> requests) throws Exception {
+        ExecutorService threads = Executors.newFixedThreadPool(16);
+        try {
+            for (Future<Void> it : threads.invokeAll(requests)) {
+                it.get();
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+}
