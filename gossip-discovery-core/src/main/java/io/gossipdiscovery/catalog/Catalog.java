@@ -2,6 +2,7 @@ package io.gossipdiscovery.catalog;
 
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.SiteLink;
 
 import java.util.List;
@@ -85,12 +86,15 @@ public interface Catalog {
 
     /**
      * Returns the instances of one service in one of the {@link #lanes}. The service name may be in
-     * any case.
+     * any case, and may end in the {@linkplain #home local site}.
      */
     @UnstableApi
     default List<CatalogEntry> inLane(String service, String lane) {
+        ServiceName name = ServiceName.parse(service);
+        String plain =
+                name.site().isPresent() && name.site().equals(home()) ? name.service() : service;
         return lanes().getOrDefault(lane, Map.of())
-                .getOrDefault(service.toLowerCase(Locale.ROOT), List.of());
+                .getOrDefault(plain.toLowerCase(Locale.ROOT), List.of());
     }
 
     /**

@@ -60,16 +60,7 @@ public record Member(
     public String name() {
         return firstInstance()
                 .map(Instance::name)
-                .or(
-                        () ->
-                                laneInstances().stream()
-                                        .findFirst()
-                                        .map(
-                                                it ->
-                                                        new ServiceLane(
-                                                                        it.name(),
-                                                                        lane().orElseThrow())
-                                                                .toString()))
+                .or(() -> laneInstances().stream().findFirst().map(it -> withLane(it.name())))
                 .orElseGet(() -> id.address().toString());
     }
 
@@ -111,6 +102,15 @@ public record Member(
     @UnstableApi
     public Optional<String> lane() {
         return Optional.ofNullable(labels().get(NodeMetadata.LANE));
+    }
+
+    /**
+     * Appends the member's {@linkplain #lane lane} to a name, as in {@code orders@pr-42}, if it has
+     * one.
+     */
+    @UnstableApi
+    public String withLane(String name) {
+        return lane().map(it -> new ServiceLane(name, it).toString()).orElse(name);
     }
 
     /** Returns the member's own instances if it is in a {@linkplain #lane lane}. */

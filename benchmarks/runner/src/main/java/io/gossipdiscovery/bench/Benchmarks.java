@@ -98,9 +98,17 @@ public final class Benchmarks {
 
     /** The argument is "page", "all", or names separated by commas. */
     public static void main(String[] args) throws Exception {
-        if (args[0].equals("page")) {
-            new Page(Path.of(System.getProperty("bench.directory")).resolve("..").normalize())
-                    .write();
+        if (args[0].startsWith("page")) {
+            Page page =
+                    new Page(
+                            Path.of(System.getProperty("bench.directory"))
+                                    .resolve("..")
+                                    .normalize());
+            if (args[0].equals("page-registries")) {
+                page.writeRegistries();
+            } else {
+                page.write();
+            }
             return;
         }
         Map<String, List<Benchmark>> benchmarks = byName();

@@ -4,6 +4,8 @@ import io.gossipdiscovery.bench.calls.Discovery;
 import io.gossipdiscovery.bench.outlier.FaultyInstance;
 import io.gossipdiscovery.bench.report.Row;
 
+import org.jfree.data.category.DefaultCategoryDataset;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,6 +28,16 @@ record Page(Path repository) {
     private static final Pattern BLOCK =
             Pattern.compile("(?s)(<!-- measured: ([a-z-]+) -->\n).*?(<!-- end -->)");
 
+    private static final int CHART_WIDTH = 700;
+
+    /** A part of the title of each row in the chart of the registries, and its label there. */
+    private static final List<Map.Entry<String, String>> FAULTS =
+            List.of(
+                    Map.entry("kill -9", "1 of 2 is killed, next 75 s"),
+                    Map.entry("SIGTERM", "1 of 2 is stopped, next 75 s"),
+                    Map.entry("SIGSTOP", "1 of 3 freezes for 10 s"),
+                    Map.entry("restarts", "Rolling restart of 2"));
+
     void write() throws Exception {
         if (!Discovery.CONSUL.isInstalled() || !FaultyInstance.isInstalled()) {
             throw new IllegalStateException("The page needs consul and haproxy on the PATH");
@@ -42,21 +54,65 @@ record Page(Path repository) {
         measure("outlier");
         blocks.put("outlier", Files.readString(FaultyInstance.directory().resolve("tables.md")));
         blocks.put("cost", table("cost"));
+        writeBlocks(blocks);
+        writeRegistries();
+        copyChart(libraries, "libraries-light");
+        copyChart(libraries, "libraries-dark");
+        copyChart(FaultyInstance.directory(), "outlier-light");
+        copyChart(FaultyInstance.directory(), "outlier-dark");
+    }
+
+    /** Measures only the comparison with the registries, and writes its table and its chart. */
+    void writeRegistries() throws Exception {
         Map<String, List<Row>> registries = new LinkedHashMap<>();
-        registries.put("gossip-discovery", measure("compare-gossip"));
         registries.put("Eureka", measure("compare-eureka"));
         registries.put("ZooKeeper", measure("compare-zookeeper"));
         registries.put("Consul", measure("compare-consul"));
-        blocks.put("registries", table(registries));
+        registries.put("gossip-discovery", measure("compare-gossip"));
+        writeBlocks(
+                Map.of(
+                        "registries",
+                        "Measured at commit `%s` on %s.%n%n%s"
+                                .formatted(commit(), LocalDate.now(), table(registries))));
 
+        DefaultCategoryDataset failed = new DefaultCategoryDataset();
+        registries.forEach(
+                (name, rows) ->
+                        FAULTS.forEach(
+                                fault ->
+                                        failed.addValue(
+                                                failedPercent(rows, fault.getKey()),
+                                                name,
+                                                fault.getValue())));
+        new BarChart(
+                        "Failed calls",
+                        CHART_WIDTH,
+                        List.of(
+                                new BarChart.Panel(
+                                        "The same Spring Boot application with default settings and no retry",
+                                        failed)))
+                .write(repository.resolve("docs/images"), "registries");
+    }
+
+    /** Reads a result such as "104 of 1,500". */
+    private static double failedPercent(List<Row> rows, String fault) {
+        String[] numbers =
+                rows.stream()
+                        .filter(
+                                it ->
+                                        it.what().contains(fault)
+                                                && it.what().endsWith("failed calls"))
+                        .findFirst()
+                        .orElseThrow()
+                        .measured()
+                        .replace(",", "")
+                        .split(" ");
+        return 100 * Double.parseDouble(numbers[0]) / Double.parseDouble(numbers[2]);
+    }
+
+    private void writeBlocks(Map<String, String> blocks) throws IOException {
         Path page = repository.resolve("docs/reference/benchmarks.md");
         Files.writeString(page, replace(Files.readString(page), blocks));
-        for (String chart :
-                List.of("killed-light", "killed-dark", "libraries-light", "libraries-dark")) {
-            copyChart(libraries, chart);
-        }
-        copyChart(FaultyInstance.directory(), "outlier-light");
-        copyChart(FaultyInstance.directory(), "outlier-dark");
     }
 
     private void copyChart(Path directory, String chart) throws IOException {
@@ -112,8 +168,7 @@ record Page(Path repository) {
                         block -> {
                             String text = blocks.get(block.group(2));
                             if (text == null) {
-                                throw new IllegalStateException(
-                                        "Nothing measures " + block.group(2));
+                                return "$0";
                             }
                             return "$1\n" + Matcher.quoteReplacement(text.strip()) + "\n\n$3";
                         });

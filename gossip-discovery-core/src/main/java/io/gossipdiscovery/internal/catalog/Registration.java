@@ -8,7 +8,6 @@ import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.model.ServiceLane;
 
 import org.jspecify.annotations.Nullable;
 
@@ -68,8 +67,7 @@ final class Registration {
      * lane has a key of its own, so nothing that is decided about it concerns the shared service.
      */
     static String serviceOf(Member member, Instance instance) {
-        String service = instance.key().service();
-        return member.lane().map(it -> new ServiceLane(service, it).toString()).orElse(service);
+        return member.withLane(instance.key().service());
     }
 
     String service() {

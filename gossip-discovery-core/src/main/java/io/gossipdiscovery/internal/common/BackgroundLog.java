@@ -69,6 +69,16 @@ public final class BackgroundLog {
         }
     }
 
+    /**
+     * Returns the stack of another thread as a cause for a log line, so that it is not written as
+     * one long line.
+     */
+    public static Throwable stackOf(StackTraceElement[] stack) {
+        Throwable position = new Throwable("The thread is here");
+        position.setStackTrace(stack);
+        return position;
+    }
+
     private static void write(LoggingEventBuilder line, String text) {
         Runnable task =
                 () -> {

@@ -12,6 +12,7 @@ import io.gossipdiscovery.model.Address;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Looks up the seeds of a node, and explains why no other node is found. */
 final class PeerSearch {
@@ -34,6 +36,11 @@ final class PeerSearch {
 
     /** Maximum number of addresses whose join failure is recorded. Further failures are ignored. */
     private static final int MAX_FAILURES = 256;
+
+    /** The maximum number of seeds that an explanation names. Further ones are counted. */
+    static final int MAX_EXPLAINED = 10;
+
+    private static final String NO_REPLY = "no reply";
 
     private static final Logger log = BackgroundLog.getLogger(Node.class);
 
@@ -131,7 +138,16 @@ final class PeerSearch {
                 }
             }
         }
-        return List.copyOf(lines);
+        if (lines.size() <= MAX_EXPLAINED) {
+            return List.copyOf(lines);
+        }
+        Stream<String> mostTelling =
+                lines.stream()
+                        .sorted(Comparator.comparing(it -> it.endsWith(NO_REPLY + ")")))
+                        .limit(MAX_EXPLAINED);
+        return Stream.concat(
+                        mostTelling, Stream.of("and " + (lines.size() - MAX_EXPLAINED) + " more"))
+                .toList();
     }
 
     private String reason(Address address) {
@@ -140,11 +156,12 @@ final class PeerSearch {
             return conflict;
         }
         String keyWarning = keyWarnings.about(address, System.nanoTime());
-        return keyWarning != null ? keyWarning : failures.getOrDefault(address, "no reply");
+        return keyWarning != null ? keyWarning : failures.getOrDefault(address, NO_REPLY);
     }
 
     private void warnIfAlone(int port) {
-        if (view.peers() > 0) {
+        boolean isMeantToBeAlone = view.self().address().isLoopback() && seeds.answers().isEmpty();
+        if (view.peers() > 0 || isMeantToBeAlone) {
             return;
         }
         List<String> tried = explain();

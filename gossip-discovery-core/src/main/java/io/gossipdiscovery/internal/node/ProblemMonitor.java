@@ -4,10 +4,14 @@ import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.report.ProblemTracker;
 import io.gossipdiscovery.internal.report.history.History;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;
 
 import org.slf4j.Logger;
+import org.slf4j.event.Level;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +19,8 @@ import java.util.stream.Collectors;
 
 /**
  * Updates the node's list of problems about once a second, and logs one line when a problem begins
- * and one when it ends. It runs on the event loop, and any thread may read the list.
+ * and one when it ends. A problem that concerns only others is logged at DEBUG. It runs on the
+ * event loop, and any thread may read the list.
  */
 final class ProblemMonitor {
 
@@ -28,6 +33,9 @@ final class ProblemMonitor {
     private final History history;
     private volatile List<Problem> problems = List.of();
     private long second;
+
+    /** The keys of the current problems that were logged as a warning. */
+    private final Set<String> warned = new HashSet<>();
 
     ProblemMonitor(CatalogDriver view, History history) {
         this.history = history;
@@ -46,16 +54,43 @@ final class ProblemMonitor {
         }
         second = nowNanos / INTERVAL_NANOS;
         List<Problem> before = problems;
-        problems = tracker.update(view.catalog(), view.membersWithProblems(), nowNanos);
+        // The problems of a lane's node, often a laptop, are only its own.
+        List<Member> members =
+                view.membersWithProblems().stream()
+                        .filter(it -> it.lane().isEmpty() || it.id().address().equals(self()))
+                        .toList();
+        problems = tracker.update(view.catalog(), members, nowNanos);
         if (!problems.equals(before)) {
-            missingIn(problems, before).forEach(it -> log.info("Problem ended: {}", it.summary()));
+            for (Problem it : missingIn(problems, before)) {
+                log.atLevel(warned.remove(key(it)) ? Level.INFO : Level.DEBUG)
+                        .log("Problem ended: {}", it.summary());
+            }
+            for (Problem it : problems) {
+                if (concernsThisNode(it) && warned.add(key(it))) {
+                    log.warn("Problem: {}", it.text());
+                }
+            }
             for (Problem it : missingIn(before, problems)) {
-                log.warn("Problem: {}", it.text());
-                if (it.kind() == ProblemKind.CALLS_FAIL) {
+                if (!concernsThisNode(it)) {
+                    log.debug("Problem: {}", it.text());
+                } else if (it.kind() == ProblemKind.CALLS_FAIL) {
                     history.callsFail(it.subject(), "This affects this application.");
                 }
             }
         }
+    }
+
+    private boolean concernsThisNode(Problem problem) {
+        return switch (problem.kind()) {
+            case LAST_RESORT -> problem.affectsCalls();
+            case BRIDGE_SELF_PRESERVATION, BRIDGE_FULL, BRIDGE_OPEN ->
+                    problem.subject().equals(self().toString());
+            default -> true;
+        };
+    }
+
+    private Address self() {
+        return view.members().get(0).id().address();
     }
 
     /**

@@ -6,7 +6,6 @@ import io.gossipdiscovery.model.Subscription;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -184,10 +183,10 @@ final class Watchers {
             if (thread != null && seconds >= SLOW_CALL_SECONDS) {
                 caller = null;
                 log.warn(
-                        "A watcher has not returned for {} s, and learns of no changes until it does. Its thread {} is at {}",
+                        "A watcher has not returned for {} s, and learns of no changes until it does. It runs on the thread {}",
                         seconds,
                         thread.getName(),
-                        Arrays.toString(thread.getStackTrace()));
+                        BackgroundLog.stackOf(thread.getStackTrace()));
             }
         }
 

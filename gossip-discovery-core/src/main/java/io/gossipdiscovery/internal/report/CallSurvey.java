@@ -13,7 +13,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.model.ServiceLane;
 
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -111,12 +110,7 @@ public final class CallSurvey {
                         () ->
                                 member.laneInstances().stream()
                                         .findFirst()
-                                        .map(
-                                                it ->
-                                                        new ServiceLane(
-                                                                        it.service(),
-                                                                        member.lane().orElseThrow())
-                                                                .toString()));
+                                        .map(it -> member.withLane(it.service())));
     }
 
     /** Until a member without a service has responded, it counts as an application of its own. */
@@ -149,12 +143,7 @@ public final class CallSurvey {
                                 offered.computeIfAbsent(application, any -> new TreeSet<>())
                                         .add(it.service()));
         starts.merge(application, member.id().started(), (a, b) -> a.isBefore(b) ? a : b);
-        for (Callee reported : report.services()) {
-            // The changed code of a lane may be the reason why its calls fail.
-            Callee it =
-                    member.lane().isPresent()
-                            ? new Callee(reported.service(), reported.calls(), false, List.of())
-                            : reported;
+        for (Callee it : report.services()) {
             calls.computeIfAbsent(application, any -> new TreeMap<>(CASE_INSENSITIVE_ORDER))
                     .computeIfAbsent(it.service(), any -> new LinkedHashMap<>())
                     .putIfAbsent(member.id(), it);

@@ -102,7 +102,8 @@ public final class ProblemTracker {
     public static List<Problem> snapshot(Catalog catalog, List<Member> members) {
         ProblemTracker tracker = new ProblemTracker(List.of());
         tracker.findLastResorts(catalog, catalog.services());
-        return tracker.find(catalog, members, 0).stream().sorted(WORST_FIRST).toList();
+        List<Member> shared = members.stream().filter(it -> it.lane().isEmpty()).toList();
+        return tracker.find(catalog, shared, 0).stream().sorted(WORST_FIRST).toList();
     }
 
     /**

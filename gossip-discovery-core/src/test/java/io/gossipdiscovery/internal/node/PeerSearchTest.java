@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 class PeerSearchTest {
     @RegisterExtension final Nodes nodes = new Nodes();
@@ -58,6 +59,16 @@ class PeerSearchTest {
                                                         + node.self().address()
                                                         + ", or is not in this cluster)")),
                 node.diagnostics()::explainSeeds);
+    }
+
+    @Test
+    void aThousandSeedsAreCounted() {
+        List<String> seeds =
+                IntStream.rangeClosed(1, 1000).mapToObj(it -> "127.0.0.1:" + it).toList();
+
+        assertThat(nodes.startWith(config -> config.seeds(seeds)).diagnostics().explainSeeds())
+                .hasSize(PeerSearch.MAX_EXPLAINED + 1)
+                .endsWith("and 990 more");
     }
 
     @Test

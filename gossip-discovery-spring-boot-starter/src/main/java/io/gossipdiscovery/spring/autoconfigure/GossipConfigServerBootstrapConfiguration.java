@@ -4,11 +4,13 @@ import io.gossipdiscovery.spring.internal.configserver.ConfigServerLookup;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.config.client.ConfigServerInstanceProvider.Function;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
 import org.springframework.core.env.Environment;
@@ -19,7 +21,7 @@ import java.util.List;
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(name = "org.springframework.cloud.config.client.ConfigServerInstanceProvider")
 @ConditionalOnProperty(name = "spring.cloud.config.discovery.enabled", havingValue = "true")
-@ConditionalOnGossipDiscoveryEnabled
+@Conditional(GossipConfigServerBootstrapConfiguration.OnGossipOrFallback.class)
 final class GossipConfigServerBootstrapConfiguration {
 
     /**
@@ -45,5 +47,17 @@ final class GossipConfigServerBootstrapConfiguration {
                                                         .findFirst()
                                                         .map(it -> it.getInstances(service)))
                                 .orElse(List.of()));
+    }
+
+    static final class OnGossipOrFallback extends AnyNestedCondition {
+        OnGossipOrFallback() {
+            super(ConfigurationPhase.PARSE_CONFIGURATION);
+        }
+
+        @ConditionalOnGossipDiscoveryEnabled
+        static final class Gossip {}
+
+        @Conditional(OnOnlyFallbackCondition.class)
+        static final class Fallback {}
     }
 }

@@ -17,6 +17,7 @@ import io.gossipdiscovery.spring.internal.node.NodeStarter;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
 import io.gossipdiscovery.spring.internal.properties.BridgePorts;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.LeftoverProperties;
 import io.gossipdiscovery.spring.internal.properties.OldRegistryOptOutCheck;
 import io.gossipdiscovery.spring.internal.properties.TestIsolation;
 import io.gossipdiscovery.spring.internal.properties.UnknownPropertiesCheck;
@@ -187,6 +188,7 @@ public final class GossipDiscoveryAutoConfiguration {
         Environment environment = context.getEnvironment();
         OldRegistryOptOutCheck.REGISTRATION.check(environment, node.config().bind());
         OldRegistryOptOutCheck.INITIAL_STATUS.check(environment, node.config().bind());
+        LeftoverProperties.check(environment);
         return own.createRegistration(properties);
     }
 
@@ -310,8 +312,9 @@ public final class GossipDiscoveryAutoConfiguration {
         @Bean("gossip.propertiesRefreshListener")
         @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
         PropertiesRefreshListener gossipPropertiesRefreshListener(
-                ObjectProvider<GossipAutoServiceRegistration> registration) {
-            return new PropertiesRefreshListener(registration.getIfAvailable());
+                ObjectProvider<GossipAutoServiceRegistration> registration,
+                Environment environment) {
+            return new PropertiesRefreshListener(registration.getIfAvailable(), environment);
         }
     }
 }

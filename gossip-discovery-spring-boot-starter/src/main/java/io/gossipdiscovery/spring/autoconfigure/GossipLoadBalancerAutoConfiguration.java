@@ -74,6 +74,7 @@ public final class GossipLoadBalancerAutoConfiguration {
     }
 
     @Bean("gossip.callHeaders")
+    @ConditionalOnClass(name = "org.springframework.http.HttpHeaders")
     @ConditionalOnMissingBean
     CallHeaders gossipCallHeaders(Lanes lanes) {
         return new CallHeaders(lanes);

@@ -46,6 +46,25 @@ class MigrationGuideIT extends GuideWalkthrough {
     }
 
     @Test
+    void swappedApplicationsFindEachOtherAndNameALeftover() {
+        admin().run(page.block("openssl rand"));
+        String gossip = page.block("seeds:").text();
+
+        Server shop =
+                on("10.0.0.10").startApplication("shop", Set.of(STARTER), gossip, "calls: orders");
+        Server orders =
+                on("10.0.0.9")
+                        .startApplication(
+                                "orders",
+                                Set.of(STARTER),
+                                gossip,
+                                "eureka.instance.hostname: orders.example.com");
+
+        shop.awaitAnswersFrom("http://10.0.0.9");
+        orders.awaitOutput("eureka.instance.hostname -> registration.host");
+    }
+
+    @Test
     void noCallFailsOnTheWayFromEurekaAndBack() {
         admin().run(page.block("openssl rand"));
         ApplicationJar.write(
@@ -107,6 +126,7 @@ class MigrationGuideIT extends GuideWalkthrough {
                                 "orders",
                                 Set.of(STARTER),
                                 page.block("seeds:").text(),
+                                page.block("gossip,serviceregistry").text(),
                                 "calls: shop");
         shop.awaitAnswersFrom(OLD_ORDERS, NEW_ORDERS);
         admin().check(page.block("gossip services orders"));
@@ -152,7 +172,11 @@ class MigrationGuideIT extends GuideWalkthrough {
     void theChecksShowTheProgressFromConsul() {
         Machine machine = on("10.0.0.8");
         Block progress = page.block("gossip-id");
-        String[] settings = {page.block("seeds:").text(), page.block("health-group").text()};
+        String[] settings = {
+            page.block("seeds:").text(),
+            page.block("gossip,serviceregistry").text(),
+            page.block("health-group").text()
+        };
         machine.run(page.block("openssl rand"));
         machine.start("consul agent -dev -log-level warn");
         eventually(() -> machine.run("consul services register -name stock"));

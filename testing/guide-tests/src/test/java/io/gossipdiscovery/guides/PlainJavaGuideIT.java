@@ -36,7 +36,12 @@ class PlainJavaGuideIT extends GuideWalkthrough {
         Machine second = on("10.0.0.9");
         Server orders =
                 on("10.0.0.8")
-                        .startApplication("orders", Set.of(STARTER), settings, "calls: orders");
+                        .startApplication(
+                                "orders",
+                                Set.of(STARTER),
+                                settings,
+                                "calls: orders",
+                                "logging.level.io.gossipdiscovery.internal.node.Node: debug");
         orders.awaitAnswersFrom("http://10.0.0.8");
 
         Server cart = second.start("java -jar cart.jar");

@@ -10,12 +10,14 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.circuitbreaker.CircuitBreakerFactory;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.cloud.gateway.filter.ReactiveLoadBalancerClientFilter;
 import org.springframework.cloud.gateway.route.RouteLocator;
 import org.springframework.cloud.gateway.route.builder.RouteLocatorBuilder;
 import org.springframework.cloud.gateway.server.mvc.filter.BeforeFilterFunctions;
 import org.springframework.cloud.gateway.server.mvc.filter.LoadBalancerFilterFunctions;
 import org.springframework.cloud.gateway.server.mvc.handler.GatewayRouterFunctions;
 import org.springframework.cloud.gateway.server.mvc.handler.HandlerFunctions;
+import org.springframework.cloud.gateway.support.ServerWebExchangeUtils;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClient;
 import org.springframework.cloud.loadbalancer.core.RandomLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ReactorLoadBalancer;
@@ -51,6 +53,7 @@ import org.springframework.web.servlet.function.ServerResponse;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
+import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -273,7 +276,8 @@ final class LaneApplications {
     }
 
     /**
-     * Both gateways have a balanced route, one that removes the mark, and one to a fixed address.
+     * Both gateways have a balanced route, one that removes the mark, one whose address a filter
+     * changes, and one to a fixed address.
      */
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
@@ -287,6 +291,31 @@ final class LaneApplications {
                                     r.path("/whoami")
                                             .filters(f -> f.removeRequestHeader("Gossip-Lane"))
                                             .uri("lb://stock"))
+                    .route(
+                            r ->
+                                    r.path("/mark")
+                                            .and()
+                                            .query("moved")
+                                            .filters(
+                                                    f ->
+                                                            f.filter(
+                                                                    (exchange, chain) -> {
+                                                                        exchange.getAttributes()
+                                                                                .put(
+                                                                                        ServerWebExchangeUtils
+                                                                                                .GATEWAY_REQUEST_URL_ATTR,
+                                                                                        URI.create(
+                                                                                                environment
+                                                                                                                .getRequiredProperty(
+                                                                                                                        "outside")
+                                                                                                        + "/mark"));
+                                                                        return chain.filter(
+                                                                                exchange);
+                                                                    },
+                                                                    ReactiveLoadBalancerClientFilter
+                                                                                    .LOAD_BALANCER_CLIENT_FILTER_ORDER
+                                                                            + 2))
+                                            .uri("lb://shop"))
                     .route(r -> r.path("/mark").uri(environment.getRequiredProperty("outside")))
                     .build();
         }
@@ -306,6 +335,16 @@ final class LaneApplications {
                                             BeforeFilterFunctions.removeRequestHeader(
                                                     "Gossip-Lane"))
                                     .filter(LoadBalancerFilterFunctions.lb("stock"))
+                                    .build())
+                    .and(
+                            GatewayRouterFunctions.route("moved")
+                                    .route(
+                                            RequestPredicates.param("moved", any -> true),
+                                            HandlerFunctions.http())
+                                    .filter(LoadBalancerFilterFunctions.lb("shop"))
+                                    .before(
+                                            BeforeFilterFunctions.uri(
+                                                    environment.getRequiredProperty("outside")))
                                     .build())
                     .and(
                             route("/mark")

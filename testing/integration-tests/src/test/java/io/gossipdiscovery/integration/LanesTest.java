@@ -247,12 +247,14 @@ class LanesTest {
         await().atMost(LIMIT).until(() -> get(shop, "/call/ledger/mark").statusCode() == 200);
 
         assertThat(get(shop, "/call/ledger/mark", mark).body()).isEqualTo("none");
+        assertThat(get(shop, "/call/stock--eu/whoami", mark).body()).isEqualTo("stock@pr-42");
         assertThat(get(shop, "/call/partner/mark", mark).body()).isEqualTo("none");
         assertThat(get(shop, "/call/elsewhere/mark", mark).body())
                 .as("the fallback")
                 .isEqualTo(mark);
         for (var gateway : gateways) {
             assertThat(get(gateway, "/mark", mark).body()).isEqualTo("none");
+            assertThat(get(gateway, "/mark?moved=1", mark).body()).isEqualTo("none");
             assertThat(get(gateway, "/whoami", mark).body())
                     .as("a filter has removed it")
                     .isEqualTo("stock");

@@ -3,15 +3,24 @@ package io.gossipdiscovery.registries;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.context.encrypt.EncryptorFactory;
+import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import java.io.IOException;
@@ -85,6 +94,84 @@ class ConfigServerTest {
                                             .isEmpty());
 
             assertThat(greeting("127.0.0.1:1", way)).isEqualTo(GREETING);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"spring.config.import=configserver:", "spring.cloud.bootstrap.enabled=true"})
+    void withGossipSwitchedOffTheServerIsFoundAtTheFallback(String way) {
+        String fallback =
+                "gossip.discovery.load-balancer.fallback=http://127.0.0.1:"
+                        + server.getEnvironment().getProperty("local.server.port");
+        try (ConfigurableApplicationContext client =
+                new SpringApplicationBuilder(Application.class)
+                        .registerShutdownHook(false)
+                        .run(
+                                servers.arguments(
+                                        "shop",
+                                        Set.of(),
+                                        way,
+                                        fallback,
+                                        "gossip.discovery.enabled=false",
+                                        "spring.cloud.config.enabled=true",
+                                        "spring.cloud.config.discovery.enabled=true"))) {
+            assertThat(client.getEnvironment().getProperty("greeting")).isEqualTo(GREETING);
+        }
+    }
+
+    /** Either the server or the application decrypts it. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @ExtendWith(OutputCaptureExtension.class)
+    void theKeyOfTheClusterCanBeAnEncryptedValue(
+            boolean serverDecrypts, @TempDir Path directory, CapturedOutput output)
+            throws IOException {
+        String secret = new EncryptorFactory().create("password").encrypt(EncryptionKey.generate());
+        Files.writeString(
+                directory.resolve("shop.properties"),
+                "gossip.discovery.security.key={cipher}" + secret);
+        try (ConfigurableApplicationContext encrypting =
+                        new SpringApplicationBuilder(
+                                        Application.class, HabitsTest.ConfigServer.class)
+                                .registerShutdownHook(false)
+                                .run(
+                                        arguments(
+                                                "configserver",
+                                                "",
+                                                "spring.profiles.active=native",
+                                                "encrypt.key=password",
+                                                "spring.cloud.config.server.encrypt.enabled="
+                                                        + serverDecrypts,
+                                                "spring.cloud.config.server.native.search-locations="
+                                                        + directory.toUri()));
+                ConfigurableApplicationContext client =
+                        new SpringApplicationBuilder(Application.class)
+                                .registerShutdownHook(false)
+                                .run(
+                                        arguments(
+                                                "shop",
+                                                "",
+                                                "spring.cloud.config.enabled=true",
+                                                serverDecrypts
+                                                        ? "encrypt.fail-on-error=true"
+                                                        : "encrypt.key=password",
+                                                "spring.config.import=configserver:http://127.0.0.1:"
+                                                        + encrypting
+                                                                .getEnvironment()
+                                                                .getProperty(
+                                                                        "local.server.port")))) {
+            assertThat(
+                            client.getBean(NodeLifecycle.class)
+                                    .discovery()
+                                    .diagnostics()
+                                    .encryption()
+                                    .acceptsPlain())
+                    .isFalse();
+
+            client.getBean(ContextRefresher.class).refresh();
+
+            assertThat(output).doesNotContain("take effect only");
         }
     }
 

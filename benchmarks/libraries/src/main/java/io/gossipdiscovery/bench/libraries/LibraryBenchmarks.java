@@ -29,7 +29,7 @@ import javax.xml.parsers.ParserConfigurationException;
  * Writes a table and charts of all results since the last {@code mvn clean}.
  */
 public final class LibraryBenchmarks {
-    private static final String README_CHART = "killed";
+
     private static final int NODES_IN_CHARTS = 10;
 
     /** Hazelcast and JGroups advise these. */
@@ -124,8 +124,7 @@ public final class LibraryBenchmarks {
             System.out.println("\n" + tables);
             Files.writeString(directory.resolve("tables.md"), tables);
             Charts charts = new Charts(report);
-            charts.write(
-                    directory, README_CHART, 1, List.of(new Row(Quantity.KILL, NODES_IN_CHARTS)));
+
             charts.write(
                     directory,
                     "libraries",

@@ -113,7 +113,8 @@ public final class Log implements SLF4JServiceProvider {
             }
             String text = String.valueOf(MessageFormatter.basicArrayFormat(pattern, arguments));
             Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-            System.err.println(now + " " + level + " gossip: " + TextSanitizer.escape(text));
+            System.err.println(
+                    now + " " + level + " gossip: " + TextSanitizer.escape(OptionNames.in(text)));
             if (error != null) {
                 error.printStackTrace();
             }

@@ -20,11 +20,9 @@ import org.springframework.cloud.client.serviceregistry.endpoint.ServiceRegistry
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.Environment;
 
 /**
- * Merges the instances of another registry with those of gossip, and logs which properties of that
- * registry must be copied or can be removed.
+ * Merges the instances of another registry with those of gossip.
  *
  * @since 0.1.0
  */
@@ -57,12 +55,6 @@ public final class GossipMigrationAutoConfiguration {
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     SharedInstanceId gossipSharedInstanceId(ConfigurableEnvironment environment) {
         return new SharedInstanceId(environment);
-    }
-
-    @Bean("gossip.leftoverPropertiesLog")
-    @ConditionalOnMissingBean
-    LeftoverPropertiesLog gossipLeftoverPropertiesLog(Environment environment) {
-        return new LeftoverPropertiesLog(environment);
     }
 
     @Configuration(proxyBeanMethods = false)

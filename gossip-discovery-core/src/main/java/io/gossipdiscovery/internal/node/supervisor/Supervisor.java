@@ -152,8 +152,9 @@ public final class Supervisor {
         overdueNanos = dueNanos;
         if (overdueChecks == CHECKS_UNTIL_STUCK) {
             log.error(
-                    "This node has made no progress for 10 s. It learns of no changes, and other nodes treat it as suspect. Its thread is at {}",
-                    runtime.eventLoop().stackTrace());
+                    "This node has made no progress for 10 s. It learns of no changes, and other nodes treat it as suspect",
+                    BackgroundLog.stackOf(
+                            runtime.eventLoop().stackTrace().toArray(StackTraceElement[]::new)));
         } else if (wasStuck && overdueChecks < CHECKS_UNTIL_STUCK) {
             log.info("This node makes progress again");
         }

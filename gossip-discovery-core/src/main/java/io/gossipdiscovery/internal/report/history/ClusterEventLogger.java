@@ -9,7 +9,11 @@ import org.slf4j.event.Level;
 
 import java.util.function.Consumer;
 
-/** Writes cluster events to the log, identifying each member by its service name. */
+/**
+ * Writes cluster events to the log, identifying each member by its service name. Of the news about
+ * other members, only a death is above DEBUG. The load balancer logs what affects this
+ * application's calls.
+ */
 public final class ClusterEventLogger implements Consumer<HistoryEntry> {
     private final Logger log;
 
@@ -25,21 +29,13 @@ public final class ClusterEventLogger implements Consumer<HistoryEntry> {
     @Override
     public void accept(HistoryEntry event) {
         switch (event.kind()) {
-            case JOINED -> write(Level.INFO, event, "joined");
-            case RESTARTED -> write(Level.INFO, event, "restarted");
-            case LEFT -> write(Level.INFO, event, "left");
-            case SUSPECTED ->
-                    write(
-                            Level.INFO,
-                            event,
-                            "is suspect: it does not reply, so callers prefer other instances");
-            case RECOVERED, RETURNED -> write(Level.INFO, event, "answers again");
-            case DIED -> write(Level.WARN, event, "was " + event.detail());
-            case FLAPPING ->
-                    write(
-                            Level.WARN,
-                            event,
-                            "is flapping: it fails repeatedly, so callers prefer other instances for a while");
+            case JOINED -> write(Level.DEBUG, event, "joined");
+            case RESTARTED -> write(Level.DEBUG, event, "restarted");
+            case LEFT -> write(Level.DEBUG, event, "left");
+            case SUSPECTED -> write(Level.DEBUG, event, "is suspect: it does not reply");
+            case RECOVERED, RETURNED -> write(Level.DEBUG, event, "answers again");
+            case FLAPPING -> write(Level.DEBUG, event, "is flapping: it fails repeatedly");
+            case DIED -> write(Level.INFO, event, "was " + event.detail());
             case ISOLATED ->
                     write(
                             Level.WARN,

@@ -18,6 +18,7 @@ import org.slf4j.helpers.SubstituteLogger;
 
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 
 class ClusterEventLoggerTest {
@@ -32,18 +33,18 @@ class ClusterEventLoggerTest {
     void aLineNamesTheServiceAndItsAddress() {
         assertThat(line(new HistoryEntry(Instant.EPOCH, Kind.JOINED, STOCK)))
                 .isEqualTo(
-                        "INFO event=JOINED member="
+                        "DEBUG event=JOINED member="
                                 + STOCK.id()
                                 + " stock at 10.0.0.7:8080 joined");
     }
 
     @Test
-    void aDeathIsAWarningWithItsReason() {
+    void aDeathIsLoggedAtInfoWithItsReason() {
         assertThat(
                         line(
                                 new HistoryEntry(Instant.EPOCH, Kind.DIED, STOCK)
                                         .withDetail("declared dead by this node: no reply")))
-                .startsWith("WARN ")
+                .startsWith("INFO ")
                 .endsWith(" stock at 10.0.0.7:8080 was declared dead by this node: no reply");
     }
 
@@ -51,8 +52,22 @@ class ClusterEventLoggerTest {
     void aMemberWithoutServicesIsNamedByItsAddress() {
         Member member = unknown(node(4, 200), MemberStatus.SUSPECT);
         assertThat(line(new HistoryEntry(Instant.EPOCH, Kind.SUSPECTED, member)))
-                .endsWith(
-                        " Node 10.0.0.4:7946 is suspect: it does not reply, so callers prefer other instances");
+                .endsWith(" Node 10.0.0.4:7946 is suspect: it does not reply");
+    }
+
+    @Test
+    void otherNewsAboutMembersIsLoggedAtDebug() {
+        for (Kind kind :
+                List.of(
+                        Kind.RESTARTED,
+                        Kind.LEFT,
+                        Kind.SUSPECTED,
+                        Kind.RECOVERED,
+                        Kind.RETURNED,
+                        Kind.FLAPPING)) {
+            lines.clear();
+            assertThat(line(new HistoryEntry(Instant.EPOCH, kind, STOCK))).startsWith("DEBUG ");
+        }
     }
 
     @Test

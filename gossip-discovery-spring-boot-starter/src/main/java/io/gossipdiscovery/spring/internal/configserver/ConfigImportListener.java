@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.internal.configserver;
 
 import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
 
+import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.TestIsolation;
 
@@ -63,8 +64,11 @@ public final class ConfigImportListener
             // only after the Config Server has been looked up.
             boolean isIsolated =
                     TestIsolation.isInTest() && TestIsolation.clusterOfTest(environment) == null;
+            boolean isAbsent =
+                    !settings.get(PREFIX + ".enabled", Boolean.class, true)
+                            && settings.get(FallbackTemplate.PROPERTY, String.class, "").isBlank();
             if (isIsolated
-                    || !settings.get(PREFIX + ".enabled", Boolean.class, true)
+                    || isAbsent
                     || !settings.get("spring.cloud.discovery.enabled", Boolean.class, true)) {
                 return other;
             }

@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.internal.configserver;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.spring.internal.discovery.FallbackDiscoveryClient;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.internal.node.InitialViewWaiter;
@@ -110,8 +111,13 @@ public final class ConfigServerLookup
         } catch (RuntimeException e) {
             failure = e;
         }
+        GossipDiscoveryProperties properties = settings.get();
+        if (!properties.enabled()) {
+            return new FallbackDiscoveryClient(properties.loadBalancer().fallback())
+                    .getInstances(service);
+        }
         try {
-            Catalog catalog = catalog(settings.get(), service);
+            Catalog catalog = catalog(properties, service);
             return new ServiceInstances().of(service, catalog.select(service));
         } catch (IOException e) {
             IllegalStateException unknown =

@@ -61,17 +61,11 @@ public final class LaneBalancers {
                 : Optional.of(of(service, lane).pick(entries, tried));
     }
 
-    /**
-     * Returns the balancer that learns from a marked call, or empty if the shared service's does.
-     * That is so if the lane is unknown, and for a lane instance's own calls to shared services.
-     */
+    /** Returns the balancer that learns from a marked call, or empty if the lane is unknown. */
     public Optional<Balancer<ServiceInstance>> recorderOf(String service, String lane) {
-        Catalog catalog = node.catalog();
-        boolean isSeparate =
-                lane.equals(ownLane)
-                        ? !catalog.inLane(service, lane).isEmpty()
-                        : catalog.lanes().containsKey(lane);
-        return isSeparate ? Optional.of(of(service, lane).balancer) : Optional.empty();
+        return node.catalog().lanes().containsKey(lane)
+                ? Optional.of(of(service, lane).balancer)
+                : Optional.empty();
     }
 
     /**
@@ -105,7 +99,7 @@ public final class LaneBalancers {
         balancers.keySet().removeIf(it -> !catalog.lanes().containsKey(it.lane()));
     }
 
-    /** Returns the calls that have gone to instances of lanes. */
+    /** Returns the calls to instances of lanes, and this application's own if it is in a lane. */
     private Map<String, RecentCalls> calls(Catalog catalog) {
         dropEnded(catalog);
         Map<String, RecentCalls> calls = new HashMap<>();
@@ -113,6 +107,8 @@ public final class LaneBalancers {
                 (key, it) -> {
                     if (!catalog.inLane(key.service(), key.lane()).isEmpty()) {
                         calls.put(key.toString(), it.balancer.recentCalls());
+                    } else if (key.lane().equals(ownLane)) {
+                        calls.put(key.service(), it.balancer.recentCalls());
                     }
                 });
         return calls;
@@ -159,7 +155,7 @@ public final class LaneBalancers {
         }
 
         /** Logs a reason once, because Spring Boot leaves it out of the response by default. */
-        synchronized ResponseStatusException failure(String reason) {
+        synchronized RuntimeException failure(String reason) {
             balancer.foundNoInstance(System.nanoTime());
             String text =
                     "Calls to "
@@ -172,6 +168,13 @@ public final class LaneBalancers {
                 logged = text;
                 log.warn("{}", text);
             }
+            return Web.unavailable(text);
+        }
+    }
+
+    /** Isolates spring-web, which an application that makes no HTTP calls may lack. */
+    private static final class Web {
+        static RuntimeException unavailable(String text) {
             return new ResponseStatusException(HttpStatus.SERVICE_UNAVAILABLE, text);
         }
     }

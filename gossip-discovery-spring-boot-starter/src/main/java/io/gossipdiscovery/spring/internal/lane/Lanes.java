@@ -16,7 +16,6 @@ import org.springframework.cloud.client.ServiceInstance;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 
 /** Decides to which lane a call belongs, and whether its mark travels with it. Thread-safe. */
@@ -78,11 +77,28 @@ public final class Lanes {
         String service = Objects.requireNonNullElse(instance.getServiceId(), "");
         Catalog catalog = node.catalog();
         return instance instanceof GossipServiceInstance
-                || Objects.requireNonNullElse(instance.getMetadata(), Map.of())
-                        .containsKey(RegistryMerger.ID_KEY)
+                || hasIdOfOne(instance, catalog.all(service))
                 || isAmong(instance, catalog.inLane(service, lane))
                 || isAmong(instance, catalog.all(service))
                 || routing.balancer(service).filter(it -> it.isFallback(instance)).isPresent();
+    }
+
+    /**
+     * During a migration, the other registry may list an instance of ours under another address.
+     */
+    private static boolean hasIdOfOne(ServiceInstance instance, List<CatalogEntry> entries) {
+        String id =
+                instance.getMetadata() == null
+                        ? null
+                        : instance.getMetadata().get(RegistryMerger.ID_KEY);
+        return id != null
+                && entries.stream()
+                        .anyMatch(
+                                it ->
+                                        id.equals(
+                                                it.instance()
+                                                        .metadata()
+                                                        .get(RegistryMerger.ID_KEY)));
     }
 
     static boolean isAmong(ServiceInstance instance, List<CatalogEntry> entries) {

@@ -4,6 +4,7 @@ import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
 import io.gossipdiscovery.spring.internal.lane.Lanes;
+import io.gossipdiscovery.spring.internal.loadbalancer.GatewayAttempts.Attempt;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -18,6 +19,7 @@ import org.springframework.web.reactive.function.client.ClientRequest;
 
 import reactor.util.context.ContextView;
 
+import java.net.URI;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -92,8 +94,25 @@ public final class CallHeaders {
         return changes;
     }
 
-    /** Returns the headers for a gateway's call, which are the same object if nothing changes. */
-    HttpHeaders ofGateway(HttpHeaders headers, @Nullable ServiceInstance instance) {
+    /**
+     * Returns the headers for a gateway's call. After the load balancer, a filter or a forward to
+     * another route may have sent it to a host that must not see the mark.
+     */
+    HttpHeaders ofGateway(HttpHeaders headers, Map<String, Object> attributes) {
+        Attempt latest = GatewayAttempts.latest(attributes);
+        URI url = GatewayAttempts.urlIn(attributes);
+        boolean isBalanced =
+                latest != null
+                        && (ServiceInstances.isRemote(latest.instance())
+                                || url != null && GatewayAttempts.to(url, attributes) != null);
+        return changed(
+                headers,
+                isBalanced ? Objects.requireNonNull(latest).instance() : null,
+                IncomingHeaders.NONE);
+    }
+
+    /** Returns the headers for a gateway's retry, which are the same object if nothing changes. */
+    HttpHeaders ofRetry(HttpHeaders headers, ServiceInstance instance) {
         return changed(headers, instance, IncomingHeaders.NONE);
     }
 

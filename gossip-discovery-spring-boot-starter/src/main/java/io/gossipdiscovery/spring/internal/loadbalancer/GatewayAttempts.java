@@ -148,7 +148,10 @@ final class GatewayAttempts {
     /** Returns the URL that a gateway calls, or null if the request is not a gateway's. */
     static @Nullable URI urlOf(Request<?> request) {
         RequestData data = dataOf(request);
-        Map<String, Object> attributes = data == null ? null : data.getAttributes();
+        return urlIn(data == null ? null : data.getAttributes());
+    }
+
+    static @Nullable URI urlIn(@Nullable Map<String, Object> attributes) {
         for (String name : URL_ATTRIBUTES) {
             if (attributes != null && attributes.get(name) instanceof URI url) {
                 return url;

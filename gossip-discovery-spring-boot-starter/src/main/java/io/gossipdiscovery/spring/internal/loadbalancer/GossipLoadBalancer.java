@@ -106,16 +106,28 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
                             IncomingHeaders incoming = IncomingHeaders.current(context);
                             Attempt attempt = attempt(request, resent, context, incoming);
                             String lane = CallHeaders.laneOf(lanes, request, incoming);
-                            Optional<ServiceInstance> inLane =
-                                    lane == null
-                                            ? Optional.empty()
-                                            : lanes.balancers()
-                                                    .pick(service.service(), lane, attempt.tried);
-                            return inLane.isPresent()
-                                    ? Mono.just(List.of(inLane.get()))
-                                    : choose(attempt);
+                            return lane == null ? choose(attempt) : chooseInLane(attempt, lane);
                         })
                 .flux();
+    }
+
+    /**
+     * Asks the lane again after a shared instance has been chosen. On an event loop, only that
+     * choice waits for a starting node to learn the cluster.
+     */
+    private Mono<List<ServiceInstance>> chooseInLane(Attempt attempt, String lane) {
+        Mono<List<ServiceInstance>> inLane =
+                Mono.defer(
+                                () ->
+                                        Mono.justOrEmpty(
+                                                lanes.balancers()
+                                                        .pick(
+                                                                service.service(),
+                                                                lane,
+                                                                attempt.tried)))
+                        .map(List::of);
+        return inLane.switchIfEmpty(
+                Mono.defer(() -> choose(attempt)).flatMap(inLane::defaultIfEmpty));
     }
 
     private Attempt attempt(

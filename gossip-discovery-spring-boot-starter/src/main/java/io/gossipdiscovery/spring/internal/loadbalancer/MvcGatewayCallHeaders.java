@@ -1,7 +1,5 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.spring.internal.loadbalancer.GatewayAttempts.Attempt;
-
 import org.springframework.cloud.gateway.server.mvc.filter.HttpHeadersFilter.RequestHttpHeadersFilter;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.servlet.function.ServerRequest;
@@ -16,7 +14,6 @@ public final class MvcGatewayCallHeaders implements RequestHttpHeadersFilter {
 
     @Override
     public HttpHeaders apply(HttpHeaders headers, ServerRequest request) {
-        Attempt attempt = GatewayAttempts.latest(request.attributes());
-        return writer.ofGateway(headers, attempt == null ? null : attempt.instance());
+        return writer.ofGateway(headers, request.attributes());
     }
 }

@@ -62,7 +62,7 @@ public final class RetryingMvcGateway implements ProxyExchange {
                 sender.request(request.getServerRequest())
                         .method(request.getMethod())
                         .uri(url)
-                        .headers(headers.ofGateway(request.getHeaders(), next));
+                        .headers(headers.ofRetry(request.getHeaders(), next));
         request.getResponseConsumers().forEach(second::responseConsumer);
         // Only the start of the retry is reported here. The load balancer's filter reports its end.
         first.reporter().onStartRequest(first.request(), new DefaultResponse(next));

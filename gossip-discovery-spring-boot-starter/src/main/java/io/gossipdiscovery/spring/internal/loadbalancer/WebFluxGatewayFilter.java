@@ -91,8 +91,7 @@ public final class WebFluxGatewayFilter implements GlobalFilter, HttpHeadersFilt
 
     @Override
     public HttpHeaders filter(HttpHeaders headers, ServerWebExchange exchange) {
-        Attempt attempt = GatewayAttempts.latest(exchange.getAttributes());
-        return writer.ofGateway(headers, attempt == null ? null : attempt.instance());
+        return writer.ofGateway(headers, exchange.getAttributes());
     }
 
     /** Runs directly after the load balancer. */

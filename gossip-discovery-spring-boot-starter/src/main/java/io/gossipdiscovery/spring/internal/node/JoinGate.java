@@ -9,8 +9,8 @@ import java.util.Optional;
  * new ones.
  *
  * <p>The wait for ordinary seeds has a time limit, because their DNS entries may be stale. There is
- * no time limit while {@code join.ready-seeds} resolves to any nodes, because a platform such as
- * Kubernetes has confirmed that those nodes are ready.
+ * no time limit while {@code join.ready-seeds} resolves to an address that may run a node, because
+ * a platform such as Kubernetes has confirmed that those nodes are ready.
  *
  * <p>This class has no clock and does no I/O.
  */

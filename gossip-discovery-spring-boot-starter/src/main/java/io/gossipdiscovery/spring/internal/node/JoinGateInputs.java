@@ -33,13 +33,23 @@ record JoinGateInputs(RunningNode node, List<String> readySeeds) implements Join
         if (readySeeds.isEmpty()) {
             return ReadyNodes.NOT_CONFIGURED;
         }
-        List<Address> ready = Seeds.lookUp(readySeeds).stream().filter(it -> !isSelf(it)).toList();
-        if (ready.isEmpty()) {
-            return ReadyNodes.NONE;
+        List<Address> ready = readyAddresses();
+        if (hasView() && ready.stream().anyMatch(this::isMember)) {
+            return ReadyNodes.JOINED;
         }
-        return hasView() && ready.stream().anyMatch(this::isMember)
-                ? ReadyNodes.JOINED
-                : ReadyNodes.NOT_JOINED;
+        return runsNoNode(ready) ? ReadyNodes.NONE : ReadyNodes.NOT_JOINED;
+    }
+
+    private List<Address> readyAddresses() {
+        return Seeds.lookUp(readySeeds).stream().filter(it -> !isSelf(it)).toList();
+    }
+
+    /**
+     * The platform also lists ready applications in which gossip is switched off. Their port is
+     * closed.
+     */
+    private static boolean runsNoNode(List<Address> ready) {
+        return ready.stream().allMatch(JoinGateInputs::refuses);
     }
 
     @Override
@@ -65,9 +75,10 @@ record JoinGateInputs(RunningNode node, List<String> readySeeds) implements Join
     @Override
     public boolean isUnreachable() {
         List<Address> reachedBy = node.diagnostics().reachedBy();
-        List<Address> ready = Seeds.lookUp(readySeeds).stream().filter(it -> !isSelf(it)).toList();
-        if (reachedBy.stream().anyMatch(it -> ready.isEmpty() || ready.contains(it))
-                || node.registered().isEmpty()) {
+        List<Address> ready = readyAddresses();
+        if (node.registered().isEmpty()
+                || reachedBy.stream().anyMatch(ready::contains)
+                || !reachedBy.isEmpty() && runsNoNode(ready)) {
             return false;
         }
         node.checkNow(node.self().address());

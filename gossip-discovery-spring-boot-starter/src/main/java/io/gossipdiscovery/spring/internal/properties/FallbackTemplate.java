@@ -13,6 +13,9 @@ import java.util.regex.Pattern;
 
 /** Reads the property {@code load-balancer.fallback}, such as {@code http://{service}:8080}. */
 public final class FallbackTemplate {
+    public static final String PROPERTY =
+            GossipDiscoveryProperties.PREFIX + ".load-balancer.fallback";
+
     private static final Pattern WITHOUT_PATH = Pattern.compile("https?://[^/?#@]+(?<!:0)/?");
 
     /**
@@ -52,7 +55,7 @@ public final class FallbackTemplate {
 
     private static InvalidGossipPropertyException malformed() {
         return new InvalidGossipPropertyException(
-                GossipDiscoveryProperties.PREFIX + ".load-balancer.fallback",
+                PROPERTY,
                 "is not an http or https URL with only a host and an optional port",
                 "Write one such as http://{service} or https://{service}.shop.svc:8443."
                         + " The only placeholder is {service}, without a dollar sign.");

@@ -21,7 +21,8 @@ import java.util.Map;
  * Properties under {@code gossip.discovery}. Unset probe, suspicion, dissemination and sync
  * properties take their defaults from {@code preset}. Immutable.
  *
- * @param enabled Whether this application takes part in service discovery.
+ * @param enabled Whether this application runs a node. If not, its load-balanced calls go to
+ *     'load-balancer.fallback', provided that it is set.
  * @param cluster Name of the cluster. Nodes of other clusters are ignored.
  * @param preset Kind of network between the nodes, which determines the default timeouts and
  *     intervals. 'auto' means 'local' if the node listens on loopback, else 'lan'.

@@ -327,7 +327,12 @@ public final class GossipAutoServiceRegistration
                             + " {}.registration.port to register this application.",
                     PREFIX);
         } else {
-            log.info("Registered {}", StringUtils.collectionToDelimitedString(created, ", "));
+            log.info(
+                    "Registered {}{}",
+                    StringUtils.collectionToDelimitedString(created, ", "),
+                    StringUtils.hasText(properties.lane())
+                            ? " in the lane " + properties.lane()
+                            : "");
         }
     }
 

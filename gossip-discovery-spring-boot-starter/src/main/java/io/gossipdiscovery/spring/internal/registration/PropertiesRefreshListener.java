@@ -6,11 +6,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.core.env.Environment;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Publishes the new metadata after {@code /actuator/refresh} has changed the properties. Warns of
@@ -31,13 +39,18 @@ public final class PropertiesRefreshListener
     private static final Logger log = LoggerFactory.getLogger(PropertiesRefreshListener.class);
 
     private final @Nullable GossipAutoServiceRegistration registration;
+    private final Environment environment;
+    private final Map<ConfigurationPropertyName, String> atStart;
 
     /**
      * Creates the listener of one context.
      *
      * @param registration null if the application does not register itself
      */
-    public PropertiesRefreshListener(@Nullable GossipAutoServiceRegistration registration) {
+    public PropertiesRefreshListener(
+            @Nullable GossipAutoServiceRegistration registration, Environment environment) {
+        this.environment = environment;
+        this.atStart = values();
         this.registration = registration;
     }
 
@@ -48,9 +61,17 @@ public final class PropertiesRefreshListener
             // through a placeholder.
             registration.refresh();
         }
+        // Spring Cloud also sends this event for properties that it has merely decrypted.
+        Map<ConfigurationPropertyName, String> now = values();
         List<String> ignored =
                 event.getKeys().stream()
-                        .filter(PropertiesRefreshListener::needsRestart)
+                        .filter(
+                                key -> {
+                                    ConfigurationPropertyName name =
+                                            ConfigurationPropertyName.adapt(key, '.');
+                                    return !Objects.equals(atStart.get(name), now.get(name))
+                                            && !APPLIED.matcher(name.toString()).matches();
+                                })
                         .sorted()
                         .toList();
         if (!ignored.isEmpty()) {
@@ -60,8 +81,19 @@ public final class PropertiesRefreshListener
         }
     }
 
-    private static boolean needsRestart(String key) {
-        ConfigurationPropertyName name = ConfigurationPropertyName.adapt(key, '.');
-        return OURS.isAncestorOf(name) && !APPLIED.matcher(name.toString()).matches();
+    /**
+     * Leaves placeholders unresolved, because one such as {@code random.uuid} differs each time.
+     */
+    private Map<ConfigurationPropertyName, String> values() {
+        Map<ConfigurationPropertyName, String> values = new HashMap<>();
+        for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+            if (source instanceof IterableConfigurationPropertySource listed) {
+                listed.stream()
+                        .filter(OURS::isAncestorOf)
+                        .flatMap(it -> Stream.ofNullable(listed.getConfigurationProperty(it)))
+                        .forEach(it -> values.putIfAbsent(it.getName(), it.getValue().toString()));
+            }
+        }
+        return values;
     }
 }

@@ -130,6 +130,11 @@ class StartupJoinTest {
     }
 
     @Test
+    void readyApplicationsInWhichGossipIsSwitchedOffAreNotAwaited() {
+        assertThat(run("join.ready-seeds=127.0.0.1:1")).succeedsWithin(LIMIT);
+    }
+
+    @Test
     void anApplicationThatNobodyCanReachIsNotReady(CapturedOutput output) throws Exception {
         seeds.set(
                 List.of(

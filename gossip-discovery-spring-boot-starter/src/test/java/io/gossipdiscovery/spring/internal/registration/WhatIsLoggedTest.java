@@ -2,15 +2,24 @@ package io.gossipdiscovery.spring.internal.registration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.spring.Applications;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.context.encrypt.EncryptorFactory;
+import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Log lines about registration. */
@@ -55,6 +64,32 @@ class WhatIsLoggedTest {
                         "gossip.discovery.shutdown.drain is 3000 ms, but"
                                 + " spring.lifecycle.timeout-per-shutdown-phase ends it after"
                                 + " 2000 ms");
+    }
+
+    @Test
+    void aRefreshWarnsOnlyOfPropertiesThatHaveChanged(@TempDir Path folder, CapturedOutput output)
+            throws IOException {
+        String secret = new EncryptorFactory().create("password").encrypt(EncryptionKey.generate());
+        String key = "gossip.discovery.security.key={cipher}" + secret + "\n";
+        Path file = Files.writeString(folder.resolve("application.properties"), key);
+        ConfigurableApplicationContext shop =
+                start(
+                        "encrypt.key=password",
+                        "spring.config.additional-location=" + file.toUri(),
+                        "gossip.discovery.instance-id=${random.uuid}");
+        ContextRefresher refresher = shop.getBean(ContextRefresher.class);
+
+        refresher.refresh();
+        shop.publishEvent(
+                new EnvironmentChangeEvent(
+                        Set.of("gossip.discovery.security.key", "gossip.discovery.instance-id")));
+        assertThat(output).doesNotContain("take effect only");
+
+        Files.writeString(file, key + "gossip.discovery.probe.interval=2s");
+        refresher.refresh();
+        assertThat(output)
+                .containsOnlyOnce(
+                        "when the application starts again: [gossip.discovery.probe.interval]");
     }
 
     private ConfigurableApplicationContext start(String... properties) {

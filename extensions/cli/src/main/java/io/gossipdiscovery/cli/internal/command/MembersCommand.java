@@ -9,7 +9,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.ProblemKind;
-import io.gossipdiscovery.model.ServiceLane;
 
 import picocli.CommandLine.Command;
 
@@ -69,15 +68,7 @@ final class MembersCommand extends ClusterCommand {
         List<Instance> instances =
                 isNameless ? recentlyTerminated.ofNode(member.id()) : member.instances();
         List<String> names = new ArrayList<>(instances.stream().map(Instance::name).toList());
-        member.lane()
-                .ifPresent(
-                        lane ->
-                                member.laneInstances()
-                                        .forEach(
-                                                it ->
-                                                        names.add(
-                                                                new ServiceLane(it.name(), lane)
-                                                                        .toString())));
+        member.laneInstances().forEach(it -> names.add(member.withLane(it.name())));
         List<String> linked =
                 sites.stream()
                         .filter(

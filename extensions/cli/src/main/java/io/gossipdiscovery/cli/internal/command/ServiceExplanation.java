@@ -55,7 +55,7 @@ final class ServiceExplanation {
         ReadOnlyRequest.Selections request = new ReadOnlyRequest.Selections(Optional.of(service));
         selections =
                 cluster.ask(
-                        view.live(),
+                        view.shared(),
                         (reader, node) ->
                                 ClusterView.replying(
                                         reader.request(node, request).catalog().select(service)));
@@ -86,7 +86,7 @@ final class ServiceExplanation {
                         .map(Address::toString)
                         .toList();
         List<String> silent =
-                view.live().stream()
+                view.shared().stream()
                         .filter(node -> !selections.containsKey(node))
                         .map(Address::toString)
                         .toList();
@@ -133,7 +133,8 @@ final class ServiceExplanation {
         }
         String count =
                 "%d of %d nodes would call %s."
-                        .formatted(selections.size() - without.size(), view.live().size(), service);
+                        .formatted(
+                                selections.size() - without.size(), view.shared().size(), service);
         return without.isEmpty()
                 ? List.of(count)
                 : List.of(

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.cli.internal.node;
 
-import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.DefaultPort;
+import io.gossipdiscovery.cli.internal.OptionNames;
 import io.gossipdiscovery.config.StartFailedException;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
@@ -76,7 +76,7 @@ final class NodeOptions {
         try {
             return start(config(shared));
         } catch (IllegalArgumentException | StartFailedException e) {
-            throw new IllegalArgumentException(withOptionNames(String.valueOf(e.getMessage())), e);
+            throw new IllegalArgumentException(OptionNames.in(String.valueOf(e.getMessage())), e);
         }
     }
 
@@ -167,22 +167,5 @@ final class NodeOptions {
                             + "'. Write an IP address without a port, such as 10.0.0.7.",
                     e);
         }
-    }
-
-    /**
-     * Replaces the core's setting names in an error message with the corresponding command line
-     * options.
-     */
-    private static String withOptionNames(String message) {
-        return message.replace("Set security.key to", "Set --key-file or security.key to")
-                .replace("security.key-file", "--key-file")
-                .replace("security.key", ClusterClient.KEY_VARIABLE)
-                .replace("set security.mode to none", "add --no-encryption")
-                .replace("security.mode is none", "--no-encryption is set")
-                .replace("no application can join", "no node can join")
-                .replace("bind.address", "--bind")
-                .replace("bind.port", "--bind-port")
-                .replace("advertise.address", "--advertise")
-                .replace("advertise.port", "--advertise-port");
     }
 }

@@ -6,9 +6,12 @@ import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
+import io.gossipdiscovery.model.ProblemKind;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+
+import java.util.Optional;
 
 class LaneCommandTest {
 
@@ -58,6 +61,19 @@ class LaneCommandTest {
         assertThat(cluster.run("wait", "orders", "--instances", "2", "--timeout", "0").code())
                 .isOne();
         assertThat(cluster.run("wait", "orders").out()).contains("1 of 1 nodes");
+    }
+
+    @Test
+    void whatALaneAnnouncesIsOnlyItsOwnProblem() {
+        inLane.diagnostics().addSetting("spring-boot", "newer");
+        inLane.externalInstances()
+                .announce(ProblemKind.BRIDGE_OPEN, Optional.of("It has no token."));
+        TestCluster.await(() -> !inLane.diagnostics().problems().isEmpty());
+
+        assertThat(shared.members()).anyMatch(it -> !it.problems().isEmpty());
+        assertThat(shared.diagnostics().problems()).isEmpty();
+        assertThat(cluster.run("members").code()).isZero();
+        assertThat(cluster.run("settings").code()).isZero();
     }
 
     @Test

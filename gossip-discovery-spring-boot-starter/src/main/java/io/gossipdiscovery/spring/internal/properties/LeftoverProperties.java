@@ -1,0 +1,127 @@
+package io.gossipdiscovery.spring.internal.properties;
+
+import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
+
+import io.gossipdiscovery.spring.spi.RegistryMerger;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.core.env.Environment;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Warns of the properties of another registry that describe the registration, and whose replacement
+ * is not set. It names no values, because they may be secret.
+ */
+public final class LeftoverProperties {
+
+    private static final Logger log = LoggerFactory.getLogger(LeftoverProperties.class);
+
+    private static final ConfigurationPropertyName METADATA =
+            ConfigurationPropertyName.of(PREFIX + ".metadata");
+
+    private final Binder binder;
+    private final Set<ConfigurationPropertyName> names = new HashSet<>();
+    private final List<String> found = new ArrayList<>();
+
+    private LeftoverProperties(Environment environment) {
+        binder = Binder.get(environment);
+        ConfigurationPropertySources.get(environment)
+                .forEach(
+                        source -> {
+                            if (source instanceof IterableConfigurationPropertySource listed) {
+                                listed.forEach(names::add);
+                            }
+                        });
+    }
+
+    /** Logs one warning if there are such properties. */
+    public static void check(Environment environment) {
+        List<String> found = find(environment);
+        if (!found.isEmpty()) {
+            log.warn(
+                    "Gossip registers this application without these properties of another registry. If they still matter, set their replacements below {}: {}",
+                    PREFIX,
+                    String.join(", ", found));
+        }
+    }
+
+    /** Returns a text such as {@code eureka.instance.hostname -> registration.host} for each. */
+    static List<String> find(Environment environment) {
+        LeftoverProperties it = new LeftoverProperties(environment);
+
+        String eureka = "eureka.instance.";
+        it.value(
+                eureka + (it.isSet(eureka + "prefer-ip-address") ? "ip-address" : "hostname"),
+                "registration.host");
+        it.value(
+                eureka
+                        + (it.isSet(eureka + "secure-port-enabled")
+                                ? "secure-port"
+                                : "non-secure-port"),
+                "registration.port");
+        it.value(eureka + "secure-port-enabled", "registration.scheme");
+        it.value(eureka + "virtual-host-name", "service-name");
+        it.metadata(eureka + "metadata-map");
+
+        String consul = "spring.cloud.consul.discovery.";
+        it.value(
+                consul + (it.isSet(consul + "prefer-ip-address") ? "ip-address" : "hostname"),
+                "registration.host");
+        it.value(consul + "port", "registration.port");
+        it.value(consul + "scheme", "registration.scheme");
+        it.value(consul + "service-name", "service-name");
+        it.value(consul + "instance-zone", "zone");
+        it.metadata(consul + "metadata");
+
+        String nacos = "spring.cloud.nacos.discovery.";
+        it.value(nacos + "ip", "registration.host");
+        it.value(nacos + "port", "registration.port");
+        it.value(nacos + "secure", "registration.scheme");
+        it.value(nacos + "service", "service-name");
+        it.value(nacos + "cluster-name", "zone");
+        it.value(nacos + "weight", "metadata.weight");
+        it.metadata(nacos + "metadata");
+        return it.found;
+    }
+
+    private void value(String old, String replacement) {
+        if (isSet(old) && !isSet(PREFIX + "." + replacement)) {
+            found.add(old + " -> " + replacement);
+        }
+    }
+
+    /** Names no keys, because Spring Boot changes their spelling in the name of a property. */
+    private void metadata(String old) {
+        ConfigurationPropertyName map = ConfigurationPropertyName.of(old);
+        if (!names.contains(METADATA.append("zone"))) {
+            value(old + ".zone", "zone");
+        }
+        boolean lacksEntry =
+                names.stream()
+                        .filter(map::isAncestorOf)
+                        .map(it -> METADATA.append(it.subName(map.getNumberOfElements())))
+                        .filter(
+                                it ->
+                                        !it.equals(METADATA.append("zone"))
+                                                && !it.equals(
+                                                        METADATA.append(RegistryMerger.ID_KEY)))
+                        .anyMatch(it -> !names.contains(it));
+        if (lacksEntry) {
+            found.add(old + ".* -> metadata.* (with the same keys)");
+        }
+    }
+
+    private boolean isSet(String property) {
+        String value = binder.bind(property, String.class).orElseGet(() -> "");
+        return !value.isBlank() && !value.equalsIgnoreCase("false");
+    }
+}

@@ -1,0 +1,89 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.node.GossipNode;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.context.ConfigurableApplicationContext;
+
+import java.net.URI;
+
+/** An application with {@code gossip.discovery.enabled=false}. */
+@ExtendWith(OutputCaptureExtension.class)
+class SwitchedOffTest {
+
+    private final Applications applications = new Applications();
+    private final Provider platform = new Provider("any", "platform", "other", "");
+
+    @AfterEach
+    void close() {
+        applications.close();
+        platform.close();
+    }
+
+    @Test
+    void eachClientCallsTheFallbackAndNoNodeRuns(CapturedOutput output) {
+        ConfigurableApplicationContext caller =
+                start("http://127.0.0.1:" + platform.instance.port());
+
+        for (Caller kind : Caller.values()) {
+            assertThat(kind.in(caller).apply("http://orders/"))
+                    .as("%s", kind)
+                    .isEqualTo("platform");
+        }
+        assertThat(caller.getBeanNamesForType(GossipNode.class)).isEmpty();
+        assertThat(output).containsOnlyOnce("Gossip is switched off");
+        assertThat(urlOf(caller, "https://orders/")).hasScheme("https");
+        assertThat(caller.getBean(DiscoveryClient.class).getInstances("fixed"))
+                .extracting(ServiceInstance::getPort)
+                .containsExactly(1);
+        assertThat(caller.getBean(DiscoveryClient.class).getInstances("evil.example.com"))
+                .isEmpty();
+    }
+
+    @Test
+    void anHttpsFallbackAddsTls() {
+        assertThat(urlOf(start("https://{service}.dev.example.com"), "http://orders/latest"))
+                .hasToString("https://orders.dev.example.com:443/latest");
+    }
+
+    @Test
+    void withoutAFallbackTheStarterAddsNoClient(CapturedOutput output) {
+        ConfigurableApplicationContext caller = start("");
+
+        assertThat(caller.getBeanNamesForType(DiscoveryClient.class))
+                .noneMatch(it -> it.startsWith("gossip"));
+        assertThat(caller.getBean(LoadBalancerClient.class).choose("orders")).isNull();
+        assertThat(output).doesNotContain("Gossip is switched off");
+    }
+
+    @Test
+    void aMalformedFallbackStopsTheStart() {
+        assertThatThrownBy(() -> start("orders"))
+                .hasStackTraceContaining("gossip.discovery.load-balancer.fallback is not an http");
+    }
+
+    private static URI urlOf(ConfigurableApplicationContext caller, String url) {
+        LoadBalancerClient balancer = caller.getBean(LoadBalancerClient.class);
+        return balancer.reconstructURI(balancer.choose("orders"), URI.create(url));
+    }
+
+    private ConfigurableApplicationContext start(String fallback) {
+        return applications.start(
+                "caller",
+                new Class<?>[] {Clients.class},
+                "gossip.discovery.enabled=false",
+                "gossip.discovery.load-balancer.fallback=" + fallback,
+                "spring.cloud.discovery.client.simple.instances.fixed[0].uri=http://127.0.0.1:1");
+    }
+}

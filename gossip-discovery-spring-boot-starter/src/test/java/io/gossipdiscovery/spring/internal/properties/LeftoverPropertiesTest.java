@@ -1,0 +1,98 @@
+package io.gossipdiscovery.spring.internal.properties;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.spring.Applications;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.mock.env.MockEnvironment;
+
+import java.util.Map;
+
+@ExtendWith(OutputCaptureExtension.class)
+class LeftoverPropertiesTest {
+
+    private final MockEnvironment environment = new MockEnvironment();
+
+    @ParameterizedTest
+    @CsvSource(
+            textBlock =
+                    """
+            eureka.instance.hostname, registration.host, registration.host
+            eureka.instance.nonSecurePort, registration.port, registration.port
+            eureka.instance.secure-port-enabled, registration.scheme, registration.scheme
+            eureka.instance.metadata-map.zone, zone, zone
+            eureka.instance.metadata-map.zone, zone, metadata.zone
+            eureka.instance.metadataMap.API_VERSION, metadata.* (with the same keys), metadata.API_VERSION
+            eureka.instance.metadata-map[management.context-path], metadata.* (with the same keys), metadata[management.context-path]
+            spring.cloud.consul.discovery.hostname, registration.host, registration.host
+            spring.cloud.consul.discovery.instance-zone, zone, zone
+            spring.cloud.consul.discovery.metadata.gRPC_port, metadata.* (with the same keys), metadata.gRPC_port
+            spring.cloud.nacos.discovery.ip, registration.host, registration.host
+            spring.cloud.nacos.discovery.secure, registration.scheme, registration.scheme
+            """)
+    void aLeftoverIsNamedUntilItsReplacementIsSet(String old, String advice, String replacement) {
+        environment.setProperty(old, "true");
+        assertThat(LeftoverProperties.find(environment))
+                .singleElement()
+                .asString()
+                .endsWith(" -> " + advice);
+
+        environment.setProperty("gossip.discovery." + replacement, "true");
+        assertThat(LeftoverProperties.find(environment)).isEmpty();
+    }
+
+    @Test
+    void propertiesThatDidNotChangeTheRegistrationAreNotNamed() {
+        TestPropertyValues.of(
+                        "eureka.client.service-url.defaultZone=http://registry/",
+                        "eureka.instance.lease-renewal-interval-in-seconds=5",
+                        "eureka.instance.prefer-ip-address=true",
+                        "eureka.instance.hostname=unused",
+                        "eureka.instance.secure-port-enabled=false",
+                        "eureka.instance.secure-port=8443",
+                        "eureka.instance.metadata-map.gossip-id=generated")
+                .applyTo(environment);
+
+        assertThat(LeftoverProperties.find(environment)).isEmpty();
+    }
+
+    @Test
+    void environmentVariablesCount() {
+        environment
+                .getPropertySources()
+                .addLast(
+                        new SystemEnvironmentPropertySource(
+                                "systemEnvironment",
+                                Map.of(
+                                        "EUREKA_INSTANCE_HOSTNAME",
+                                        "a",
+                                        "EUREKA_INSTANCE_METADATAMAP_TRACK",
+                                        "b")));
+
+        assertThat(LeftoverProperties.find(environment)).hasSize(2);
+    }
+
+    @Test
+    void anApplicationLogsOneLineWithoutValues(CapturedOutput output) {
+        try (Applications applications = new Applications()) {
+            applications.start(
+                    "shop",
+                    "eureka.instance.hostname=secret.example.com",
+                    "eureka.instance.metadata-map.password=secret");
+        }
+
+        assertThat(output.getAll().lines().filter(it -> it.contains("another registry")))
+                .singleElement()
+                .asString()
+                .contains("WARN", "eureka.instance.hostname -> registration.host", "metadata-map.*")
+                .doesNotContain("secret");
+    }
+}

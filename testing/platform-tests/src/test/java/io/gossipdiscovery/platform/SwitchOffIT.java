@@ -1,0 +1,146 @@
+package io.gossipdiscovery.platform;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.network.GuidePage;
+import io.gossipdiscovery.platform.shop.Route;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Switches gossip off and on in a cluster of its own, in which checkout calls stock. The load comes
+ * from outside, through the Service of checkout. The control is a plain rolling update of both.
+ */
+@ExtendWith(KubernetesExtension.class)
+@Tag("release")
+class SwitchOffIT {
+
+    private static final String NAMESPACE = "shop-team";
+    private static final String OFF = "ENABLED=false";
+    private static final String ON = "ENABLED-";
+
+    private final GuidePage page = new GuidePage("operate.md", SwitchOffIT.class);
+
+    @TempDir Path manifests;
+
+    @Test
+    void aCallerAndThenTheWholeNamespaceGoOffAndOn(Shop shop) throws IOException {
+        try (Namespace team = Namespace.create(shop.cluster(), NAMESPACE, shop.key())) {
+            deploy(team);
+            String storefront = shop.awaitStorefront();
+            Traffic traffic =
+                    new Traffic(
+                            path -> shop.namespace().get(storefront, path),
+                            "orders",
+                            "checkout." + NAMESPACE);
+            failuresDuring(traffic, "the start", () -> traffic.continueFor(5));
+
+            int ofCaller =
+                    failuresDuring(
+                            traffic,
+                            "a caller off and on",
+                            () -> {
+                                run(shop, OFF, "checkout");
+                                assertThat(team.kubectl("logs", checkout(team)))
+                                        .contains("Gossip is switched off")
+                                        .doesNotContain("started in cluster");
+                                run(shop, ON, "checkout");
+                            });
+            int ofAllOff =
+                    failuresDuring(
+                            traffic,
+                            "all off",
+                            () -> {
+                                run(shop, OFF, "checkout");
+                                run(shop, OFF, "stock");
+                            });
+            int ofControl =
+                    failuresDuring(
+                            traffic,
+                            "the control",
+                            () -> {
+                                for (String it : List.of("checkout", "stock")) {
+                                    team.kubectl("rollout", "restart", "deployment/" + it);
+                                    team.awaitRollout(it);
+                                }
+                            });
+            int ofAllOn =
+                    failuresDuring(
+                            traffic,
+                            "all on",
+                            () -> {
+                                run(shop, ON, "stock");
+                                run(shop, ON, "checkout");
+                            });
+
+            assertThat(team.stateOf("stock", checkout(team))).isEqualTo("CALLABLE");
+            traffic.stop();
+            assertThat(List.of(ofCaller, ofAllOff, ofAllOn))
+                    .as("failed calls, of which the control had %s", ofControl)
+                    .allMatch(it -> it <= ofControl);
+        }
+        page.assertAllBlocksUsed();
+    }
+
+    private void deploy(Namespace team) throws IOException {
+        team.apply("cluster.yaml");
+        team.kubectl(
+                "patch",
+                "configmap",
+                "shop-gossip",
+                "--patch",
+                "data: {CLUSTER: team, SEEDS: 'dns:shop-gossip', JOIN_READYSEEDS: 'dns:shop-gossip-ready'}");
+        Files.writeString(
+                manifests.resolve("existing.yaml"),
+                Files.readString(Path.of("src/test/resources/existing.yaml"))
+                        .replace("example/without-gossip", "example/orders")
+                        .replace("{UPSTREAM_URL:", "{UPSTREAM_BALANCED: 'true', UPSTREAM_URL:"));
+        FileSystemUtils.copyRecursively(
+                Namespace.MANIFESTS.resolve("gossip"), manifests.resolve("gossip"));
+        Files.writeString(
+                manifests.resolve("kustomization.yaml"),
+                "resources: [existing.yaml]\ncomponents: [gossip]\n");
+        team.kubectl("apply", "--kustomize", manifests.toString());
+        team.awaitRollout("stock");
+        team.awaitRollout("checkout");
+    }
+
+    private void run(Shop shop, String block, String deployment) {
+        String commands =
+                page.block(block)
+                        .text()
+                        .replace("namespace shop", "namespace " + NAMESPACE)
+                        .replace("checkout", deployment);
+        shop.cluster()
+                .shell(
+                        manifests,
+                        commands.replace(
+                                "rollout status",
+                                "rollout status --timeout=" + Waiting.LIMIT.toSeconds() + "s"));
+    }
+
+    private static String checkout(Namespace team) {
+        return team.awaitReady("app=checkout", 1).get(0);
+    }
+
+    private static int failuresDuring(Traffic traffic, String title, Runnable change) {
+        int first = traffic.round();
+        change.run();
+        // The old pods stop only after the rollout has been reported as complete.
+        traffic.continueFor(8);
+        Calls calls = traffic.callsFrom(first).on(Route.NEW_CONNECTIONS);
+        System.out.printf(
+                "    %s: %d of %d calls failed%n", title, calls.failed().count(), calls.count());
+        assertThat(calls.answered().list()).as(title).isNotEmpty();
+        return calls.failed().count();
+    }
+}
