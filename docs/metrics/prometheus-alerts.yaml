@@ -5,7 +5,7 @@
 groups:
   - name: gossip-discovery
     rules:
-      # The first two rules read the same list of problems as the cluster page, the log and the health details.
+      # The first two rules read the same list of problems as the cluster page and the health details.
       # A problem is in that list only after it has lasted, so failing calls need no further delay.
       - alert: GossipCallsFail
         expr: count by (gossip_cluster, namespace, job) (gossip_problems{kind="calls_fail"} > 0)
@@ -22,7 +22,7 @@ groups:
           severity: warning
         annotations:
           summary: "The cluster {{ $labels.gossip_cluster }} has the problem {{ $labels.kind }}"
-          description: "{{ $value }} applications report it. Their cluster page, their log and their health details say where. Look up the kind in docs/reference/monitoring.md."
+          description: "{{ $value }} applications report it. Their cluster page and their health details say where. Look up the kind in docs/reference/monitoring.md."
 
       - alert: GossipNoCallableInstance
         expr: count by (gossip_cluster, namespace, gossip_service) (gossip_callable_instances == 0)

@@ -24,7 +24,7 @@
             **/Applications.java,**/Backend.java,**/BootLine.java,**/CallerApplications.java,**/Callers.java,**/Certificate.java,**/Http.java,
             **/RestartingApplication.java,**/ShopApplication.java,**/ImpostorTest.java,**/OutlierInstanceTest.java,**/OwnRulesTest.java,
             **/AdminServerTest.java,**/SitesBesideRegistryTest.java,**/Sites.java,**/GatewaySignalsTest.java,**/IngressLoopTest.java,**/ChecklistTest.java,
-            **/GuidePropertiesTest.java,**/LanesTest.java,**/PriceChanged.java,test/resources/**</boot3.included>
+            **/GuidePropertiesTest.java,**/LanesTest.java,**/LaneApplications.java,**/PriceChanged.java,test/resources/**</boot3.included>
     </properties>
 
     <dependencies>

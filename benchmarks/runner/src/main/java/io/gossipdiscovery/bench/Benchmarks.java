@@ -98,7 +98,7 @@ public final class Benchmarks {
 
     /** The argument is "page", "all", or names separated by commas. */
     public static void main(String[] args) throws Exception {
-        if (args[0].startsWith("page")) {
+        if (Set.of("page", "page-registries").contains(args[0])) {
             Page page =
                     new Page(
                             Path.of(System.getProperty("bench.directory"))

@@ -12,7 +12,6 @@ import io.gossipdiscovery.model.Address;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +38,6 @@ final class PeerSearch {
 
     /** The maximum number of seeds that an explanation names. Further ones are counted. */
     static final int MAX_EXPLAINED = 10;
-
-    private static final String NO_REPLY = "no reply";
 
     private static final Logger log = BackgroundLog.getLogger(Node.class);
 
@@ -141,12 +138,9 @@ final class PeerSearch {
         if (lines.size() <= MAX_EXPLAINED) {
             return List.copyOf(lines);
         }
-        Stream<String> mostTelling =
-                lines.stream()
-                        .sorted(Comparator.comparing(it -> it.endsWith(NO_REPLY + ")")))
-                        .limit(MAX_EXPLAINED);
         return Stream.concat(
-                        mostTelling, Stream.of("and " + (lines.size() - MAX_EXPLAINED) + " more"))
+                        lines.stream().limit(MAX_EXPLAINED),
+                        Stream.of("and " + (lines.size() - MAX_EXPLAINED) + " more"))
                 .toList();
     }
 
@@ -156,7 +150,7 @@ final class PeerSearch {
             return conflict;
         }
         String keyWarning = keyWarnings.about(address, System.nanoTime());
-        return keyWarning != null ? keyWarning : failures.getOrDefault(address, NO_REPLY);
+        return keyWarning != null ? keyWarning : failures.getOrDefault(address, "no reply");
     }
 
     private void warnIfAlone(int port) {

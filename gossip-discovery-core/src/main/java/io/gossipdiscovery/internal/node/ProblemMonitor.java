@@ -9,7 +9,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;
 
 import org.slf4j.Logger;
-import org.slf4j.event.Level;
 
 import java.util.HashSet;
 import java.util.List;
@@ -19,8 +18,8 @@ import java.util.stream.Collectors;
 
 /**
  * Updates the node's list of problems about once a second, and logs one line when a problem begins
- * and one when it ends. A problem that concerns only others is logged at DEBUG. It runs on the
- * event loop, and any thread may read the list.
+ * and one when it ends. A problem that concerns only others is not logged. It runs on the event
+ * loop, and any thread may read the list.
  */
 final class ProblemMonitor {
 
@@ -61,47 +60,38 @@ final class ProblemMonitor {
                         .toList();
         problems = tracker.update(view.catalog(), members, nowNanos);
         if (!problems.equals(before)) {
-            for (Problem it : missingIn(problems, before)) {
-                log.atLevel(warned.remove(key(it)) ? Level.INFO : Level.DEBUG)
-                        .log("Problem ended: {}", it.summary());
-            }
-            for (Problem it : problems) {
-                if (concernsThisNode(it) && warned.add(key(it))) {
-                    log.warn("Problem: {}", it.text());
+            Set<String> current =
+                    problems.stream().map(ProblemMonitor::key).collect(Collectors.toSet());
+            for (Problem it : before) {
+                if (!current.contains(key(it)) && warned.remove(key(it))) {
+                    log.info("Problem ended: {}", it.summary());
                 }
             }
-            for (Problem it : missingIn(before, problems)) {
-                if (!concernsThisNode(it)) {
-                    log.debug("Problem: {}", it.text());
-                } else if (it.kind() == ProblemKind.CALLS_FAIL) {
-                    history.callsFail(it.subject(), "This affects this application.");
+            for (Problem it : problems) {
+                if (isLogged(it, self()) && warned.add(key(it))) {
+                    log.warn("Problem: {}", it.text());
+                    if (it.kind() == ProblemKind.CALLS_FAIL) {
+                        history.callsFail(it.subject(), "This affects this application.");
+                    }
                 }
             }
         }
     }
 
-    private boolean concernsThisNode(Problem problem) {
-        return switch (problem.kind()) {
-            case LAST_RESORT -> problem.affectsCalls();
-            case BRIDGE_SELF_PRESERVATION, BRIDGE_FULL, BRIDGE_OPEN ->
-                    problem.subject().equals(self().toString());
-            default -> true;
-        };
+    /**
+     * Returns whether a problem concerns this node, its calls, or a failover that they may need.
+     */
+    static boolean isLogged(Problem problem, Address self) {
+        return problem.affectsCalls()
+                || problem.kind() == ProblemKind.SITE_IMPAIRED
+                || problem.subject().equals(self.toString());
     }
 
     private Address self() {
         return view.members().get(0).id().address();
     }
 
-    /**
-     * Returns the problems in {@code all} that are not in {@code other}. Two problems that differ
-     * only in their wording count as the same.
-     */
-    private static List<Problem> missingIn(List<Problem> other, List<Problem> all) {
-        Set<String> known = other.stream().map(ProblemMonitor::key).collect(Collectors.toSet());
-        return all.stream().filter(it -> !known.contains(key(it))).toList();
-    }
-
+    /** Two problems that differ only in their wording have the same key. */
     private static String key(Problem problem) {
         return problem.kind() + " " + problem.subject();
     }

@@ -143,7 +143,12 @@ public final class CallSurvey {
                                 offered.computeIfAbsent(application, any -> new TreeSet<>())
                                         .add(it.service()));
         starts.merge(application, member.id().started(), (a, b) -> a.isBefore(b) ? a : b);
-        for (Callee it : report.services()) {
+        for (Callee reported : report.services()) {
+            // The changed code of a lane may be the reason why its calls fail, also by gRPC.
+            Callee it =
+                    member.lane().isPresent()
+                            ? new Callee(reported.service(), reported.calls(), false, List.of())
+                            : reported;
             calls.computeIfAbsent(application, any -> new TreeMap<>(CASE_INSENSITIVE_ORDER))
                     .computeIfAbsent(it.service(), any -> new LinkedHashMap<>())
                     .putIfAbsent(member.id(), it);

@@ -55,7 +55,7 @@ public final class OutgoingCalls {
 
     /**
      * Sets the source of the calls to lanes, by names such as {@code orders@pr-42}. A node in a
-     * lane reports all its calls in this way. It must not block.
+     * lane also reports its marked calls to shared services in this way. It must not block.
      */
     public void setLanes(Supplier<Map<String, RecentCalls>> lanes) {
         this.lanes = lanes;

@@ -57,6 +57,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 import java.util.List;
 
@@ -133,7 +134,11 @@ public final class GossipDiscoveryAutoConfiguration {
     @Bean("gossip.startupJoin")
     @ConditionalOnMissingBean
     StartupJoin gossipStartupJoin(NodeLifecycle node, GossipDiscoveryProperties properties) {
-        return new StartupJoin(node, properties.join(), ConfigMapping.readySeeds(properties));
+        return new StartupJoin(
+                node,
+                properties.join(),
+                ConfigMapping.readySeeds(properties),
+                StringUtils.hasText(properties.loadBalancer().fallback()));
     }
 
     @Bean

@@ -39,7 +39,7 @@ class LanesOnThePageTest {
 
         cluster.callInLane("orders", "pr-42");
         cluster.keepCallingFrom("orders-1", "stock", "");
-        cluster.keepCallingFrom("pr-42", "stock", "");
+        cluster.keepCallingFrom("pr-42", "stock", ".*");
         cluster.kill("pr-7");
 
         browser.await(".lanes", "marked calls fail");
@@ -51,7 +51,7 @@ class LanesOnThePageTest {
                 Path.of("target", "lanes-" + instances + ".png"),
                 browser.picture("body", ".last-hour"));
         browser.click("aside [data-service='orders@pr-42']");
-        browser.await(".callees [data-service='stock']", "none failed");
+        browser.await(".callees [data-service='stock']", "100 % failed");
         browser.await("h1:not(.alarm)", "");
         assertThat(browser.text("h1")).doesNotContain("pr-", "fail");
         browser.useDarkPhone();

@@ -79,7 +79,7 @@ final class LaneApplications {
         String whoami();
     }
 
-    interface StockInterface {
+    public interface StockInterface {
         @GetExchange(STOCK)
         String whoami();
     }

@@ -27,6 +27,7 @@ import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -60,6 +61,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Real applications, three hops behind each gateway: shop calls orders, which calls stock. */
+@Tag("slow")
 @TestInstance(Lifecycle.PER_CLASS)
 @ExtendWith(OutputCaptureExtension.class)
 @SuppressWarnings("removal")

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.platform;
 
+import static io.gossipdiscovery.platform.Waiting.await;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.GuidePage;
@@ -42,49 +44,45 @@ class SwitchOffIT {
                             path -> shop.namespace().get(storefront, path),
                             "orders",
                             "checkout." + NAMESPACE);
-            failuresDuring(traffic, "the start", () -> traffic.continueFor(5));
+            await("calls through checkout")
+                    .until(
+                            () ->
+                                    traffic.callsFrom(traffic.round() - Traffic.rounds(2))
+                                            .on(Route.NEW_CONNECTIONS),
+                            it -> it.count() > 0 && it.failed().count() == 0);
 
-            int ofCaller =
-                    failuresDuring(
-                            traffic,
-                            "a caller off and on",
-                            () -> {
-                                run(shop, OFF, "checkout");
-                                assertThat(team.kubectl("logs", checkout(team)))
-                                        .contains("Gossip is switched off")
-                                        .doesNotContain("started in cluster");
-                                run(shop, ON, "checkout");
-                            });
-            int ofAllOff =
-                    failuresDuring(
-                            traffic,
-                            "all off",
-                            () -> {
-                                run(shop, OFF, "checkout");
-                                run(shop, OFF, "stock");
-                            });
-            int ofControl =
-                    failuresDuring(
-                            traffic,
-                            "the control",
-                            () -> {
-                                for (String it : List.of("checkout", "stock")) {
-                                    team.kubectl("rollout", "restart", "deployment/" + it);
-                                    team.awaitRollout(it);
-                                }
-                            });
-            int ofAllOn =
-                    failuresDuring(
-                            traffic,
-                            "all on",
-                            () -> {
-                                run(shop, ON, "stock");
-                                run(shop, ON, "checkout");
-                            });
+            int first = traffic.round();
+            run(shop, OFF, "checkout");
+            assertThat(team.kubectl("logs", checkout(team)))
+                    .contains("Gossip is switched off")
+                    .doesNotContain("started in cluster");
+            run(shop, ON, "checkout");
+            int allOff = settle(traffic);
+
+            run(shop, OFF, "checkout");
+            run(shop, OFF, "stock");
+            int control = settle(traffic);
+
+            for (String it : List.of("checkout", "stock")) {
+                team.kubectl("rollout", "restart", "deployment/" + it);
+                team.awaitRollout(it);
+            }
+            int allOn = settle(traffic);
+
+            run(shop, ON, "stock");
+            run(shop, ON, "checkout");
+            int end = settle(traffic);
 
             assertThat(team.stateOf("stock", checkout(team))).isEqualTo("CALLABLE");
-            traffic.stop();
-            assertThat(List.of(ofCaller, ofAllOff, ofAllOn))
+            Calls calls = traffic.stop().on(Route.NEW_CONNECTIONS);
+            int ofControl = failures("the control", calls.from(control).before(allOn));
+            assertThat(
+                            List.of(
+                                    failures(
+                                            "a caller off and on",
+                                            calls.from(first).before(allOff)),
+                                    failures("all off", calls.from(allOff).before(control)),
+                                    failures("all on", calls.from(allOn).before(end))))
                     .as("failed calls, of which the control had %s", ofControl)
                     .allMatch(it -> it <= ofControl);
         }
@@ -132,12 +130,16 @@ class SwitchOffIT {
         return team.awaitReady("app=checkout", 1).get(0);
     }
 
-    private static int failuresDuring(Traffic traffic, String title, Runnable change) {
-        int first = traffic.round();
-        change.run();
-        // The old pods stop only after the rollout has been reported as complete.
+    /**
+     * Lets the old pods stop, which they do after a rollout is complete, and returns the next round
+     * of calls.
+     */
+    private static int settle(Traffic traffic) {
         traffic.continueFor(8);
-        Calls calls = traffic.callsFrom(first).on(Route.NEW_CONNECTIONS);
+        return traffic.round();
+    }
+
+    private static int failures(String title, Calls calls) {
         System.out.printf(
                 "    %s: %d of %d calls failed%n", title, calls.failed().count(), calls.count());
         assertThat(calls.answered().list()).as(title).isNotEmpty();

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  * Supplies the facts from which {@link JoinGate} decides whether a starting application may become
  * ready. They come from the node, from DNS and from probes of the seeds.
  */
-record JoinGateInputs(RunningNode node, List<String> readySeeds) implements JoinGate.Facts {
+record JoinGateInputs(RunningNode node, List<String> readySeeds, boolean hasFallback)
+        implements JoinGate.Facts {
 
     /**
      * The timeout for probing a seed. A machine on the same network refuses a connection within
@@ -45,11 +46,12 @@ record JoinGateInputs(RunningNode node, List<String> readySeeds) implements Join
     }
 
     /**
-     * The platform also lists ready applications in which gossip is switched off. Their port is
-     * closed.
+     * The platform also lists ready applications in which gossip is switched off, so that their
+     * port is closed. A firewall that rejects connections looks the same, which only a fallback
+     * makes harmless.
      */
-    private static boolean runsNoNode(List<Address> ready) {
-        return ready.stream().allMatch(JoinGateInputs::refuses);
+    private boolean runsNoNode(List<Address> ready) {
+        return ready.stream().allMatch(it -> hasFallback && refuses(it));
     }
 
     @Override

@@ -54,10 +54,16 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
     private final NodeLifecycle node;
     private final JoinProperties settings;
     private final List<String> readySeeds;
+    private final boolean hasFallback;
     private volatile @Nullable String reasonToWait;
     private volatile boolean isOver;
 
-    public StartupJoin(NodeLifecycle node, JoinProperties settings, List<String> readySeeds) {
+    public StartupJoin(
+            NodeLifecycle node,
+            JoinProperties settings,
+            List<String> readySeeds,
+            boolean hasFallback) {
+        this.hasFallback = hasFallback;
         this.node = node;
         this.settings = settings;
         this.readySeeds = readySeeds;
@@ -112,7 +118,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
     private void awaitGate(RunningNode running) {
         boolean isAutomatic = settings.timeout() == null && !running.self().address().isLoopback();
         JoinGate gate = new JoinGate(isAutomatic, node.timeSinceStart());
-        JoinGateInputs facts = new JoinGateInputs(running, readySeeds);
+        JoinGateInputs facts = new JoinGateInputs(running, readySeeds, hasFallback);
         Set<Reason> logged = EnumSet.noneOf(Reason.class);
         while (canWait(running)) {
             List<?> seen = progress(running);

@@ -17,7 +17,7 @@ import java.util.List;
  *     and only if a seed beyond loopback does not reply or rejects this node.
  * @param readySeeds Seeds that name only the nodes which the platform lists as ready, such as a
  *     second headless Service. If there are such nodes, this application is not ready before it has
- *     joined one of them.
+ *     joined one of them. With a fallback, those whose gossip port is closed do not count.
  */
 public record JoinProperties(
         @DefaultValue("false") boolean required,

@@ -94,7 +94,12 @@ public final class LeftoverProperties {
     }
 
     private void value(String old, String replacement) {
-        if (isSet(old) && !isSet(PREFIX + "." + replacement)) {
+        String value = valueOf(old);
+        boolean isDefault =
+                value.equals("http")
+                        || value.equalsIgnoreCase(valueOf("spring.application.name"))
+                                && replacement.equals("service-name");
+        if (isSet(old) && !isDefault && !isSet(PREFIX + "." + replacement)) {
             found.add(old + " -> " + replacement);
         }
     }
@@ -121,7 +126,11 @@ public final class LeftoverProperties {
     }
 
     private boolean isSet(String property) {
-        String value = binder.bind(property, String.class).orElseGet(() -> "");
+        String value = valueOf(property);
         return !value.isBlank() && !value.equalsIgnoreCase("false");
+    }
+
+    private String valueOf(String property) {
+        return binder.bind(property, String.class).orElseGet(() -> "");
     }
 }

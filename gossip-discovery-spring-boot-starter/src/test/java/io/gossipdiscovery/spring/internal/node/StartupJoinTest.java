@@ -131,7 +131,17 @@ class StartupJoinTest {
 
     @Test
     void readyApplicationsInWhichGossipIsSwitchedOffAreNotAwaited() {
-        assertThat(run("join.ready-seeds=127.0.0.1:1")).succeedsWithin(LIMIT);
+        assertThat(run("join.ready-seeds=127.0.0.1:1", "load-balancer.fallback=http://{service}"))
+                .succeedsWithin(LIMIT);
+    }
+
+    @Test
+    void withoutAFallbackAClosedPortStillStallsTheRollout(CapturedOutput output) {
+        CompletableFuture<ConfigurableApplicationContext> run = run("join.ready-seeds=127.0.0.1:1");
+
+        await().atMost(LIMIT)
+                .until(() -> output.getAll().contains("joined none of the ready nodes"));
+        assertThat(run).isNotDone();
     }
 
     @Test

@@ -56,6 +56,9 @@ class LeftoverPropertiesTest {
                         "eureka.instance.lease-renewal-interval-in-seconds=5",
                         "eureka.instance.prefer-ip-address=true",
                         "eureka.instance.hostname=unused",
+                        "spring.application.name=shop",
+                        "eureka.instance.virtual-host-name=${spring.application.name}",
+                        "spring.cloud.consul.discovery.scheme=http",
                         "eureka.instance.secure-port-enabled=false",
                         "eureka.instance.secure-port=8443",
                         "eureka.instance.metadata-map.gossip-id=generated")

@@ -7,6 +7,7 @@ import com.google.gson.JsonSerializer;
 
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.DefaultPort;
+import io.gossipdiscovery.cli.internal.OptionNames;
 import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
 import io.gossipdiscovery.cli.internal.node.AgentCommand;
 import io.gossipdiscovery.cli.internal.node.SharedOptions;
@@ -225,10 +226,7 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
                                             ? DefaultPort.local()
                                             : seeds.stream().map(DefaultPort::seed).toList()));
         } catch (IllegalArgumentException e) {
-            throw wrongUsage(
-                    String.valueOf(e.getMessage())
-                            .replace("security.key-file", "--key-file")
-                            .replace("security.key", KEY_VARIABLE));
+            throw wrongUsage(OptionNames.in(String.valueOf(e.getMessage())));
         }
     }
 
