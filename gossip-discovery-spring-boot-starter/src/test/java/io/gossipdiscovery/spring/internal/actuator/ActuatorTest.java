@@ -83,6 +83,7 @@ class ActuatorTest {
                         "members",
                         "services",
                         "absent",
+                        "lanes",
                         "events",
                         "calls",
                         "counters");

@@ -99,7 +99,9 @@ function mergeReports(steps, self) {
         if (isReport && last.evidence === step.evidence && !last.by.includes(self)) {
             last.by = [...last.by, ...step.by];
         } else {
-            merged.push({ ...step, isFirstSuspicion: !isReport });
+            // This node's own probe may fail between two reports of one suspicion.
+            const wasSuspect = merged.findLast(it => it.kind !== 'NO_REPLY')?.kind === 'SUSPECTED';
+            merged.push({ ...step, isFirstSuspicion: !wasSuspect });
         }
     }
     return merged;
