@@ -238,6 +238,7 @@ class EurekaClientsTest {
         int port = freePort();
         List<String> settings = new ArrayList<>(Company.eurekaClient(agent.port()));
         settings.add("logging.level.com.netflix=info");
+        settings.add("gossip.discovery.registration.host=localhost"); // as for Eureka
         List<String> arguments = company.withStarter("both", port, settings);
         ChildProcess both =
                 company.add(
