@@ -64,16 +64,18 @@ public final class DnsServer {
     private static final int MAX_ATTEMPTS = 20;
 
     /**
-     * The limits for DNS over TCP.
+     * The limits of the server. All but the last apply only to TCP.
      *
      * @param connections the maximum number of connections. At the limit, the client with the most
      *     connections loses its oldest one
      * @param unsentBytes the maximum total size of unread responses. Above the limit, the client
      *     with the most unread bytes loses a connection
      * @param idleTime how long a connection may go without a complete query before it is closed
+     * @param workBurst how much processing time a client address may use at once
      */
-    public record Limits(int connections, long unsentBytes, Duration idleTime) {
-        public static final Limits STANDARD = new Limits(512, 4 << 20, Duration.ofSeconds(30));
+    public record Limits(int connections, long unsentBytes, Duration idleTime, Duration workBurst) {
+        public static final Limits STANDARD =
+                new Limits(512, 4 << 20, Duration.ofSeconds(30), Duration.ofSeconds(1));
     }
 
     private final BridgeContext context;
@@ -84,10 +86,10 @@ public final class DnsServer {
     private final FairLimit<Channel> unsentBytes;
 
     /**
-     * Limits each client address to a quarter of the bridge's processing time, with a burst of one
-     * second. Further queries are dropped.
+     * Limits each client address to a quarter of the bridge's processing time, after its burst.
+     * Further queries are dropped.
      */
-    private final RateLimit workNanos = new RateLimit(250_000_000, 1_000_000_000);
+    private final RateLimit workNanos;
 
     /**
      * Limits the bytes that each client address receives over UDP in excess of what it has sent.
@@ -101,6 +103,7 @@ public final class DnsServer {
         this.limits = limits;
         connections = new FairLimit<>(limits.connections, this::drop);
         unsentBytes = new FairLimit<>(limits.unsentBytes, this::drop);
+        workNanos = new RateLimit(250_000_000, limits.workBurst.toNanos());
     }
 
     /**

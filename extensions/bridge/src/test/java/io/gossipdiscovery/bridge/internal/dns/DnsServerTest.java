@@ -30,6 +30,9 @@ class DnsServerTest {
     private static final byte[] FRAME =
             ByteBuffer.allocate(2 + QUERY.length).putShort((short) QUERY.length).put(QUERY).array();
 
+    /** Longer than any test, so that the speed of the machine does not matter. */
+    private static final Duration NO_LIMIT = Duration.ofHours(1);
+
     private final ServedNode bridge = new ServedNode();
     private InetSocketAddress address;
 
@@ -66,7 +69,7 @@ class DnsServerTest {
     @Test
     void udpAndTcpShareAPortAndOutliveBadInput() throws IOException {
         registerMany();
-        start(Limits.STANDARD);
+        start(new Limits(10, 1 << 20, NO_LIMIT, NO_LIMIT));
         try (DatagramSocket udp = new DatagramSocket();
                 Socket bad = connect();
                 Socket tcp = connect()) {
@@ -90,7 +93,7 @@ class DnsServerTest {
 
     @Test
     void atTheLimitTheConnectionWithTheOldestQueryIsClosed() throws IOException {
-        start(new Limits(2, 1 << 20, Duration.ofHours(1)));
+        start(new Limits(2, 1 << 20, NO_LIMIT, NO_LIMIT));
         try (Socket first = connect();
                 Socket second = connect()) {
             ask(second);
@@ -106,8 +109,17 @@ class DnsServerTest {
     }
 
     @Test
+    void aClientWithoutProcessingTimeGetsNoAnswer() throws IOException {
+        start(new Limits(2, 1 << 20, NO_LIMIT, Duration.ZERO));
+        try (Socket socket = connect()) {
+            assertThatIOException().isThrownBy(() -> ask(socket));
+            assertThat(bridge.count("dns.dropped")).isEqualTo(1);
+        }
+    }
+
+    @Test
     void anIdleConnectionIsClosed() throws IOException {
-        start(new Limits(2, 1 << 20, Duration.ofMillis(1)));
+        start(new Limits(2, 1 << 20, Duration.ofMillis(1), NO_LIMIT));
         try (Socket socket = connect()) {
             assertThat(socket.getInputStream().read()).isEqualTo(-1);
         }
@@ -116,7 +128,7 @@ class DnsServerTest {
     @Test
     void aClientThatReadsNoAnswersIsClosed() throws IOException {
         registerMany();
-        start(new Limits(2, 100_000, Duration.ofHours(1)));
+        start(new Limits(2, 100_000, NO_LIMIT, NO_LIMIT));
         try (Socket socket = connect();
                 Socket other = connect()) {
             assertThatIOException()
