@@ -76,6 +76,8 @@ class ComposeIT {
 
         engine.host().run(engine.program(), "kill", orders.get(0));
         traffic.continueFor(2);
+        // The control would never recover, because Podman keeps a killed container in its DNS.
+        engine.host().run(engine.program(), "rm", orders.get(0));
         traffic.awaitServedBy(orders.subList(1, REPLICAS));
 
         traffic.stop().on(GOSSIP).assertFailuresSpanAtMostOneSecond();
