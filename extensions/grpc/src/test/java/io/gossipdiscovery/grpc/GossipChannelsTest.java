@@ -9,10 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.grpc.internal.SteadyPolicyProvider;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.report.CallGraph;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -373,6 +373,7 @@ class GossipChannelsTest {
         awaitTurns(channel, "b", "c");
     }
 
+    /** {@code ProblemTrackerTest} checks that these counts become a problem if they last. */
     @Test
     @Tag("slow")
     void theNodeReportsServicesWhoseCallsFail() throws IOException {
@@ -385,11 +386,10 @@ class GossipChannelsTest {
                         () -> {
                             awaitUnavailable(failing, "");
                             awaitUnavailable(missing, "has no instance to call");
-                            assertThat(node.diagnostics().problems())
-                                    .map(Problem::summary)
-                                    .containsExactly(
-                                            "Most calls to orders fail.",
-                                            "Most calls to vets fail.");
+                            assertThat(((RunningNode) node).diagnostics().callGraph().get().edges())
+                                    .allMatch(it -> it.calls() > 0 && it.failures() == it.calls())
+                                    .map(CallGraph.Edge::service)
+                                    .containsExactlyInAnyOrder("orders", "vets");
                         });
     }
 

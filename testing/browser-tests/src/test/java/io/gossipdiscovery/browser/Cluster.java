@@ -19,6 +19,7 @@ import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.lane.LaneBalancers;
 import io.gossipdiscovery.spring.internal.lane.Lanes;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
@@ -211,9 +212,17 @@ final class Cluster implements AutoCloseable {
 
     /**
      * Lets the application call a service whose instances all fail, until the cluster is closed.
+     * The first call has failed 30 seconds ago, so the problem appears without a wait.
      */
     void keepFailing(String service) {
         LoadBalancerClient balancer = application.getBean(LoadBalancerClient.class);
+        balancer.choose(service);
+        application
+                .getBean(ApplicationRouting.class)
+                .balancer(service)
+                .orElseThrow()
+                .balancer()
+                .foundNoInstance(System.nanoTime() - Duration.ofSeconds(30).toNanos());
         calls.scheduleWithFixedDelay(
                 () -> call(service, balancer.choose(service), ".*"), 0, 100, TimeUnit.MILLISECONDS);
     }

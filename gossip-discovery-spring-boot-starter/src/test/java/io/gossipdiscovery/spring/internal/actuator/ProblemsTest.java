@@ -9,6 +9,7 @@ import com.jayway.jsonpath.JsonPath;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
@@ -59,6 +60,9 @@ class ProblemsTest {
         register("stock", 1);
         register("stock", 2);
         register("cart", 3);
+        failedHalfAMinuteAgo("stock");
+        failedHalfAMinuteAgo("cart");
+        failedHalfAMinuteAgo("vets");
 
         await().atMost(LIMIT)
                 .until(
@@ -118,6 +122,16 @@ class ProblemsTest {
     private void register(String service, int port) {
         node.discovery().register(Instance.of(service, "id-" + port, "127.0.0.1", port));
         await().atMost(LIMIT).until(() -> !node.discovery().select(service).entries().isEmpty());
+    }
+
+    /** Saves the wait until calls have failed for long enough to be a problem. */
+    private void failedHalfAMinuteAgo(String service) {
+        balancer.choose(service);
+        shop.getBean(ApplicationRouting.class)
+                .balancer(service)
+                .orElseThrow()
+                .balancer()
+                .foundNoInstance(System.nanoTime() - Duration.ofSeconds(30).toNanos());
     }
 
     private void call(String service, HttpStatus status) throws IOException {
