@@ -34,7 +34,13 @@ class HttpInterfaceTest {
 
     @BeforeAll
     void start() {
-        caller = applications.start("caller", Caller.class);
+        // The circuit breaker's default of one second is too short for the first call on a busy
+        // machine.
+        caller =
+                applications.start(
+                        "caller",
+                        Caller.class,
+                        "resilience4j.timelimiter.configs.default.timeout-duration=60s");
         for (String name : new String[] {"shop", "shop", "stock", "stock"}) {
             ports.add(name + Applications.port(applications.start(name, ShopApplication.class)));
         }
