@@ -10,12 +10,15 @@ import io.gossipdiscovery.routing.Priority;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The load balancer of one caller in a {@link Scenario}. */
 interface Policy {
-    /** The server that gets a call, and where to report the outcome. */
-    record Choice(Server server, Consumer<Outcome> onEnd) {}
+    /**
+     * The server that gets a call, and where to report the outcome if the policy wants to know it.
+     */
+    record Choice(Server server, Optional<Consumer<Outcome>> onEnd) {}
 
     /** Creates a balancer that reads the time from a timeline. */
     interface Factory {
@@ -45,7 +48,7 @@ interface Policy {
 
         @Override
         public Choice choose() {
-            return new Choice(servers.get(turn++ % servers.size()), outcome -> {});
+            return new Choice(servers.get(turn++ % servers.size()), Optional.empty());
         }
 
         @Override
@@ -79,7 +82,8 @@ interface Policy {
                     balancer.start(
                             balancer.pick(List.of(), timeline.nanos()).orElseThrow(),
                             timeline.nanos());
-            return new Choice(call.instance(), outcome -> call.end(outcome, timeline.nanos()));
+            return new Choice(
+                    call.instance(), Optional.of(outcome -> call.end(outcome, timeline.nanos())));
         }
 
         @Override

@@ -110,10 +110,11 @@ final class ScenarioRun {
         Answer answer = choice.server().answer(request);
         double deadline = request.time() + scenario.traffic().timeout();
         boolean isLate = answer.time() > deadline;
-        if (request.isReported()) {
+        if (request.isReported() && choice.onEnd().isPresent()) {
             // A read timeout and the cancellation by a time limiter are reported alike.
             Outcome outcome = isLate ? Outcome.TIMEOUT : Outcome.ofHttpStatus(answer.status());
-            timeline.at(Math.min(answer.time(), deadline), () -> choice.onEnd().accept(outcome));
+            timeline.at(
+                    Math.min(answer.time(), deadline), () -> choice.onEnd().get().accept(outcome));
         }
         if (request.time() >= scenario.measuredFrom()) {
             tally.count(!isLate && answer.isRight());
