@@ -197,6 +197,8 @@
                     <systemPropertyVariables>
                         <!-- No name server is asked, also not for the names that must be unknown. -->
                         <jdk.net.hosts.file>${boot3.original}/src/test/resources/hosts</jdk.net.hosts.file>
+                        <!-- Otherwise, a client computes a second key for each TLS handshake. -->
+                        <jdk.tls.namedGroups>x25519</jdk.tls.namedGroups>
                     </systemPropertyVariables>
                     <!-- Only the tests that need these libraries turn them on. -->
                     <environmentVariables>

@@ -172,6 +172,8 @@
                     <systemPropertyVariables>
                         <!-- No name server is asked, also not for the names that must be unknown. -->
                         <jdk.net.hosts.file>${project.basedir}/src/test/resources/hosts</jdk.net.hosts.file>
+                        <!-- Otherwise, a client computes a second key for each TLS handshake. -->
+                        <jdk.tls.namedGroups>x25519</jdk.tls.namedGroups>
                     </systemPropertyVariables>
                 </configuration>
             </plugin>

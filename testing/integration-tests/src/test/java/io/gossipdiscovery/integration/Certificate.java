@@ -12,7 +12,10 @@ import java.util.List;
 
 import javax.net.ssl.SSLContext;
 
-/** Self-signed certificates for servers at 127.0.0.1. The JDK's keytool makes them. */
+/**
+ * Self-signed certificates for servers at 127.0.0.1. The JDK's keytool makes them. They use
+ * Ed25519, which needs the least CPU time for the thousands of handshakes in these tests.
+ */
 enum Certificate {
     GOOD("ip:127.0.0.1"),
     OTHER_NAME("dns:other.invalid"),
@@ -24,6 +27,7 @@ enum Certificate {
     private static final String PASSWORD = "password";
 
     private final KeyStore store;
+    private final SSLContext server;
 
     Certificate(String name) {
         try {
@@ -32,7 +36,7 @@ enum Certificate {
             ProcessBuilder keytool =
                     new ProcessBuilder(System.getProperty("java.home") + "/bin/keytool");
             String options =
-                    "-genkeypair -keyalg EC -alias key -dname CN=%s -ext san=%s -storepass %s"
+                    "-genkeypair -keyalg Ed25519 -alias key -dname CN=%s -ext san=%s -storepass %s"
                             .formatted(name(), name, PASSWORD);
             keytool.command().addAll(List.of(options.split(" ")));
             keytool.command().addAll(List.of("-keystore", file.getPath()));
@@ -43,11 +47,13 @@ enum Certificate {
         } catch (Exception e) {
             throw new IllegalStateException("Cannot make a certificate", e);
         }
+        server =
+                SslBundle.of(SslStoreBundle.of(store, PASSWORD, null), SslBundleKey.of(PASSWORD))
+                        .createSslContext();
     }
 
     SSLContext server() {
-        return SslBundle.of(SslStoreBundle.of(store, PASSWORD, null), SslBundleKey.of(PASSWORD))
-                .createSslContext();
+        return server;
     }
 
     /** Returns what callers trust: all certificates but {@link #UNTRUSTED} and {@link #FORGED}. */
