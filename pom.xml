@@ -69,6 +69,10 @@
         <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
         <!-- Most tests are over before the second compiler pays off. The simulator turns it on again. -->
         <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+        <!-- The number of JVMs that share the tests of a large module. -->
+        <test.forks>2</test.forks>
+        <!-- Options from other plugins. The profile "coverage" puts its agent here. -->
+        <argLine/>
         <!-- The size of the metaspace saves the full collections that loading Spring's classes would cause.
              Without nodelay, the JDK's web server needs 40 ms for each call.
              slf4j-simple shows only warnings and errors. The last two options
@@ -461,10 +465,41 @@
             <id>slow</id>
             <properties>
                 <groups>slow,linux</groups>
-                <excludedGroups/>
+                <excludedGroups>release</excludedGroups>
+                <!-- These tests often wait, so two JVMs would leave CPU time unused. -->
+                <test.forks>3</test.forks>
             </properties>
         </profile>
-        <!-- Checks every null against the annotations of JSpecify, see CONTRIBUTING.md. -->
+        <!-- Records which code the tests run, and writes one report for the published modules: ./dev coverage -->
+        <profile>
+            <id>coverage</id>
+            <modules>
+                <module>testing/coverage</module>
+            </modules>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.jacoco</groupId>
+                        <artifactId>jacoco-maven-plugin</artifactId>
+                        <version>${jacoco-plugin.version}</version>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>prepare-agent</goal>
+                                </goals>
+                                <configuration>
+                                    <includes>
+                                        <include>io.gossipdiscovery.*</include>
+                                    </includes>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <!-- Checks every null against the annotations of JSpecify, see CONTRIBUTING.md.
+             Error Prone runs in Maven's JVM, so .mvn/jvm.config opens the compiler's packages for it. -->
         <profile>
             <id>nullness</id>
             <build>

@@ -79,12 +79,12 @@
 
     <build>
         <plugins>
-            <!-- All other modules wait for this one, so two JVMs share its tests. -->
+            <!-- All other modules wait for this one, so several JVMs share its tests. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <forkCount>2</forkCount>
+                    <forkCount>${test.forks}</forkCount>
                 </configuration>
             </plugin>
             <plugin>

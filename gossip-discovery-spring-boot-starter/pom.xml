@@ -218,12 +218,12 @@
 
     <build>
         <plugins>
-            <!-- These tests mostly wait for applications to start and stop, so two JVMs share them. -->
+            <!-- These tests mostly wait for applications to start and stop, so several JVMs share them. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <forkCount>2</forkCount>
+                    <forkCount>${test.forks}</forkCount>
                     <classpathDependencyExcludes>
                         <exclude>org.springframework.cloud:spring-cloud-gateway-server-webmvc</exclude>
                         <exclude>org.springframework.cloud:spring-cloud-config-client</exclude>

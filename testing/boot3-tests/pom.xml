@@ -192,6 +192,8 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
                     <forkCount>2</forkCount>
+                    <!-- RetryTest takes longest. It starts early in this order, so the other JVM does not wait for it at the end. -->
+                    <runOrder>reversealphabetical</runOrder>
                     <!-- Spring Boot's test support loads Mockito's agent. With class data sharing, the JVM warns about that. -->
                     <argLine>${test.jvm} -Xshare:off</argLine>
                     <systemPropertyVariables>

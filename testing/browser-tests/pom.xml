@@ -83,6 +83,8 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
                     <skipTests>${suite.skipTests}</skipTests>
+                    <!-- The tests mostly wait for the page to refresh. -->
+                    <forkCount>2</forkCount>
                     <!-- If a tool is missing, the tests print why they are skipped. -->
                     <redirectTestOutputToFile>false</redirectTestOutputToFile>
                     <!-- Only ./dev pictures runs it. -->

@@ -33,7 +33,7 @@ final class Browser implements AutoCloseable {
     /** A failing instance gets so few calls that naming it can take more than a minute. */
     private static final Duration LIMIT = Duration.ofMinutes(4);
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /** Warns that it does not know the DevTools protocol of this version. We do not use it. */
     private static final Logger DEVTOOLS_LOG = Logger.getLogger("org.openqa.selenium.devtools");
