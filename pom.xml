@@ -78,7 +78,7 @@
              slf4j-simple shows only warnings and errors. The last two options
              allow Netty's native code and Mockito's agent on newer JDKs. -->
         <test.jvm>
-            ${test.jit} -XX:+UseSerialGC -Xmx1g -XX:MetaspaceSize=256m
+            @{argLine} ${test.jit} -XX:+UseSerialGC -Xmx1g -XX:MetaspaceSize=256m
             -Dsun.net.httpserver.nodelay=true -Dorg.slf4j.simpleLogger.defaultLogLevel=warn
             --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading
         </test.jvm>
@@ -106,6 +106,7 @@
         <enforcer-plugin.version>3.6.3</enforcer-plugin.version>
         <exec-plugin.version>3.5.1</exec-plugin.version>
         <install-plugin.version>3.1.4</install-plugin.version>
+        <jacoco-plugin.version>0.8.16</jacoco-plugin.version>
         <jar-plugin.version>3.5.1</jar-plugin.version>
         <resources-plugin.version>3.5.0</resources-plugin.version>
         <!-- 3.10 and later refuse the formatter below under JDK 25. -->
