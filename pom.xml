@@ -60,7 +60,7 @@
         <warnings.fail>true</warnings.fail>
         <lint>all</lint>
         <!-- The tags of the tests that `mvn verify` leaves out. CONTRIBUTING.md says how to run them. -->
-        <excludedGroups>slow,clients,release</excludedGroups>
+        <excludedGroups>slow,release</excludedGroups>
         <!-- The modules testing/*-tests are always compiled. Each has a profile that also runs its tests. -->
         <suite.skipTests>true</suite.skipTests>
         <suite.skipITs>true</suite.skipITs>

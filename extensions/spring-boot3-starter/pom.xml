@@ -23,6 +23,8 @@
         <boot3.original>${project.basedir}/../../gossip-discovery-spring-boot-starter</boot3.original>
         <!-- Spring Framework 6 has no API versions. -->
         <boot3.excluded>**/ApiVersionTest.java</boot3.excluded>
+        <!-- ./dev boot3 also runs the starter's slow tests. -->
+        <excludedGroups/>
     </properties>
 
     <dependencyManagement>
@@ -244,7 +246,7 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
                     <workingDirectory>${boot3.original}</workingDirectory>
-                    <forkCount>2</forkCount>
+                    <forkCount>3</forkCount>
                     <classpathDependencyExcludes>
                         <exclude>com.google.code.findbugs:jsr305</exclude>
                         <exclude>org.springframework.cloud:spring-cloud-gateway-server-mvc</exclude>

@@ -188,8 +188,8 @@
             <id>integration</id>
             <properties>
                 <suite.skipTests>false</suite.skipTests>
-                <!-- The tag "slow" leaves a test out of ./dev boot3 only. -->
-                <excludedGroups/>
+                <!-- In this module, the tag "slow" means that only the checks before a release repeat the test on Spring Boot 3. -->
+                <excludedGroups>release</excludedGroups>
             </properties>
         </profile>
     </profiles>

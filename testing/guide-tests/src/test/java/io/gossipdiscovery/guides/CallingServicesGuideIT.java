@@ -4,11 +4,13 @@ import static io.gossipdiscovery.guides.Dependency.STARTER;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.util.Set;
 
+@Tag("release")
 class CallingServicesGuideIT extends GuideWalkthrough {
 
     CallingServicesGuideIT() {

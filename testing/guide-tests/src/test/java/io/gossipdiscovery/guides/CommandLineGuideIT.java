@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.Shell;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 
+@Tag("release")
 class CommandLineGuideIT extends GuideWalkthrough {
     /**
      * Creates a Maven repository in which this build is the latest release. All other groups are

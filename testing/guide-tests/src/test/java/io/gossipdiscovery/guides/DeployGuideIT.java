@@ -2,11 +2,13 @@ package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Dependency.STARTER;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Set;
 
+@Tag("release")
 class DeployGuideIT extends GuideWalkthrough {
 
     DeployGuideIT() {

@@ -2,12 +2,14 @@ package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Dependency.STARTER;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 
+@Tag("release")
 class EventsGuideIT extends GuideWalkthrough {
 
     EventsGuideIT() {

@@ -4,11 +4,13 @@ import static io.gossipdiscovery.guides.Dependency.STARTER;
 
 import io.gossipdiscovery.network.GuidePage;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.util.Set;
 
+@Tag("release")
 class LanesGuideIT extends GuideWalkthrough {
 
     private final GuidePage start = new GuidePage("start.md", StartGuideIT.class);

@@ -2,10 +2,12 @@ package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Dependency.STARTER;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Set;
 
+@Tag("release")
 class OperateGuideIT extends GuideWalkthrough {
 
     OperateGuideIT() {

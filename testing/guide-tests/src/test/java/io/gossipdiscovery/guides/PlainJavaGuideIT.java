@@ -5,12 +5,14 @@ import static io.gossipdiscovery.guides.Network.eventually;
 
 import io.gossipdiscovery.network.GuidePage;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 
+@Tag("release")
 class PlainJavaGuideIT extends GuideWalkthrough {
 
     PlainJavaGuideIT() {

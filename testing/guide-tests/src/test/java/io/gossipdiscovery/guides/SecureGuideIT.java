@@ -5,11 +5,13 @@ import static io.gossipdiscovery.guides.Network.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Set;
 
+@Tag("release")
 class SecureGuideIT extends GuideWalkthrough {
 
     SecureGuideIT() {

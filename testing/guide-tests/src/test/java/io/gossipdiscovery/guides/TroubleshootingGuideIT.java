@@ -4,10 +4,12 @@ import static io.gossipdiscovery.guides.Dependency.STARTER;
 
 import io.gossipdiscovery.network.GuidePage;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Set;
 
+@Tag("release")
 class TroubleshootingGuideIT extends GuideWalkthrough {
 
     TroubleshootingGuideIT() {

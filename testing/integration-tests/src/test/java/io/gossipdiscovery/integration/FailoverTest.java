@@ -12,6 +12,7 @@ import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 
 /** Each client and both gateways reach another site before the catalog knows of a failure. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("release")
 class FailoverTest {
     private final Callers callers = new Callers();
     private int round;

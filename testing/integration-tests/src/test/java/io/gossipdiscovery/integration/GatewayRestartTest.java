@@ -5,7 +5,6 @@ import static io.gossipdiscovery.integration.Http.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -26,7 +25,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * All instances behind a gateway restart, one after another. The next one stops as soon as the last
  * one is ready.
  */
-@Tag("slow")
 class GatewayRestartTest {
     private static final List<String> SERVICES =
             List.of(System.getProperty("restart.services", "cart,shop").split(","));

@@ -13,7 +13,6 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -47,7 +46,6 @@ import java.util.stream.IntStream;
 
 /** What the load balancer learns from the WebFlux gateway, and what a retry leaves behind. */
 @TestInstance(Lifecycle.PER_CLASS)
-@Tag("slow")
 class GatewaySignalsTest {
     private final Applications applications = new Applications();
     private final ConfigurableApplicationContext gateway =

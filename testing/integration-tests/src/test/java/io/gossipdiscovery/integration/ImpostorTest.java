@@ -11,7 +11,6 @@ import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +28,6 @@ import java.util.stream.Stream;
  * and a filter keep calls away from a member that registers another service.
  */
 @TestInstance(Lifecycle.PER_CLASS)
-@Tag("slow")
 class ImpostorTest {
     static final String HOST = "a.store.shop.internal";
     private static final int CALLS = 4;

@@ -18,7 +18,6 @@ import io.gossipdiscovery.spring.node.GossipNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +37,6 @@ import java.util.stream.Stream;
 
 /** Each client and gateway, with the default settings, calls a sick and a healthy instance. */
 @TestInstance(Lifecycle.PER_CLASS)
-@Tag("slow")
 class OutlierInstanceTest {
     private static final int CALLS = 30;
 

@@ -12,7 +12,6 @@ import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -52,7 +51,6 @@ import java.util.stream.IntStream;
  * rule has a service with three instances, of which the first answers 500.
  */
 @TestInstance(Lifecycle.PER_CLASS)
-@Tag("slow")
 class OwnRulesTest {
     private static final String SPRING = "spring.cloud.loadbalancer.";
     private static final int CALLS = 60;

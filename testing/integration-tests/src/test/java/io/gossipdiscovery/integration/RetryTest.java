@@ -18,7 +18,6 @@ import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -48,7 +47,6 @@ import java.util.stream.Stream;
  * application without the retry.
  */
 @TestInstance(Lifecycle.PER_CLASS)
-@Tag("slow")
 class RetryTest {
     private static final String HOST = "127.0.0.1";
     private static final String WEBFLUX_GATEWAY = "WebFlux gateway";

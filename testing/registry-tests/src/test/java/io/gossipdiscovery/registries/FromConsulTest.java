@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
-@Tag("clients")
+@Tag("release")
 class FromConsulTest extends Rollouts {
     FromConsulTest() {
         super(Registry.CONSUL);

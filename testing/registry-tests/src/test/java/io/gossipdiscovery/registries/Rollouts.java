@@ -13,6 +13,7 @@ import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +65,7 @@ abstract class Rollouts {
 
     /** With the old registry alone, such a rollout loses no call. So none may fail here either. */
     @Test
+    @Tag("release")
     void noCallFailsAndSharesAreEvenInEachStepAndBack() {
         List<ConfigurableApplicationContext> instances =
                 new ArrayList<>(List.of(instance(old), instance(old), instance(old)));
@@ -128,6 +130,7 @@ abstract class Rollouts {
     }
 
     @Test
+    @Tag("release")
     void aStatusReachesCallersThatKnowOnlyOneRegistry() {
         List<ConfigurableApplicationContext> instances = List.of(instance(both), instance(both));
         List<ConfigurableApplicationContext> callers =

@@ -69,6 +69,7 @@ class FloodIT {
     }
 
     @Test
+    @Tag("release")
     void noTenantCanTakeMoreThanItsShare() throws Exception {
         agent = new AgentProcess(folder, HEAP, member.self().address());
         try (Witness witness = new Witness(agent, member)) {

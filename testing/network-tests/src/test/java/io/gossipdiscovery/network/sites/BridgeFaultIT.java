@@ -8,6 +8,7 @@ import io.gossipdiscovery.network.ChildProcess;
 import io.gossipdiscovery.network.RealCluster;
 import io.gossipdiscovery.network.RequiresNamespaces;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -26,6 +27,7 @@ import java.util.stream.IntStream;
  * their leases last for 90 seconds, and the cut lasts for 130 seconds.
  */
 @RequiresNamespaces(wires = true)
+@Tag("release")
 class BridgeFaultIT {
     private static final boolean HAS_NETFLIX_TIMING = Boolean.getBoolean("network.netflix-timing");
     private static final int HEARTBEAT_SECONDS = HAS_NETFLIX_TIMING ? 30 : 1;

@@ -10,6 +10,7 @@ import io.gossipdiscovery.network.RealCluster;
 import io.gossipdiscovery.network.RequiresNamespaces;
 import io.gossipdiscovery.network.Shell;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.function.Consumer;
  * <p>With {@code -Dnetwork.links-down-seconds=600}, the link nodes stay down for ten minutes.
  */
 @RequiresNamespaces(wires = true)
+@Tag("release")
 class LinkFaultIT {
     private static final List<String> SITES = List.of("eu", "us");
     private static final Duration DOWN_TIME =

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.RequiresNamespaces;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.io.IOException;
  * Faults between the sites of {@link Sites#three}. One story, because the start needs nine JVMs.
  */
 @RequiresNamespaces(wires = true)
+@Tag("release")
 class ThreeSitesIT {
     private Sites sites;
 

@@ -49,19 +49,10 @@ class EurekaClientsTest {
         company.close();
     }
 
-    @Test
-    void springBoot27() {
-        spring(SpringLine.BOOT_2_7);
-    }
-
-    @Tag("clients")
+    @Tag("release")
     @ParameterizedTest
-    @EnumSource(names = {"BOOT_3_5", "BOOT_4"})
-    void laterSpringBoot(SpringLine line) {
-        spring(line);
-    }
-
-    private void spring(SpringLine line) {
+    @EnumSource
+    void springBoot(SpringLine line) {
         int port = freePort();
         String name = "old" + line.ordinal();
         lives(
@@ -232,7 +223,7 @@ class EurekaClientsTest {
         }
     }
 
-    @Tag("clients")
+    @Tag("release")
     @Test
     void anApplicationWithBothClientsIsListedOnceAndDoesNotReturnWhileItStops() {
         int port = freePort();

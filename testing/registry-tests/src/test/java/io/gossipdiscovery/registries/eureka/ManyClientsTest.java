@@ -10,12 +10,14 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.network.ChildProcess;
 import io.gossipdiscovery.registries.eureka.Company.Agent;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+@Tag("release")
 class ManyClientsTest {
     private static final int CLIENTS = 2000;
 

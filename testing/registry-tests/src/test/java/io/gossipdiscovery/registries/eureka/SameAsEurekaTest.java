@@ -12,6 +12,7 @@ import com.google.gson.JsonParser;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 
 /** Sends the same requests to a real Eureka server and to bridges, and compares each field. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("release")
 class SameAsEurekaTest {
 
     private static final long SEED = Long.getLong("eureka.seed", 1);

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Bridges replace a real Eureka server, and each other, while old applications call each other. */
-@Tag("clients")
+@Tag("release")
 class SwitchOffTest {
     private final Company company = new Company();
     private final ScheduledExecutorService load = Executors.newSingleThreadScheduledExecutor();

@@ -176,7 +176,7 @@ class ConsulClientsTest {
         followsChanges(Client.TRAEFIK);
     }
 
-    @Tag("clients")
+    @Tag("release")
     @ParameterizedTest
     @EnumSource(names = {"PROMETHEUS", "NPM_CONSUL"})
     void followsChanges(Client client) throws Exception {
@@ -189,7 +189,7 @@ class ConsulClientsTest {
         }
     }
 
-    @Tag("clients")
+    @Tag("release")
     @ParameterizedTest
     @EnumSource
     void followsABridgeWithALowerIndex(Client client) throws Exception {
@@ -228,7 +228,7 @@ class ConsulClientsTest {
         }
     }
 
-    @Tag("clients")
+    @Tag("release")
     @Test
     void prometheusFollowsChangesOfTheTargets() throws Exception {
         shop.start(shop.serve(FIRST));

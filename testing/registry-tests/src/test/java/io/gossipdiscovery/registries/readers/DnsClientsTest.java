@@ -148,7 +148,7 @@ class DnsClientsTest {
         followsChanges(Proxy.HAPROXY);
     }
 
-    @Tag("clients")
+    @Tag("release")
     @ParameterizedTest
     @EnumSource(names = "HAPROXY", mode = EnumSource.Mode.EXCLUDE)
     @SuppressWarnings("try")
@@ -165,7 +165,7 @@ class DnsClientsTest {
         callsAllOf200Instances(Proxy.HAPROXY);
     }
 
-    @Tag("clients")
+    @Tag("release")
     @ParameterizedTest
     @EnumSource(names = "HAPROXY", mode = EnumSource.Mode.EXCLUDE)
     @SuppressWarnings("try")
@@ -186,7 +186,7 @@ class DnsClientsTest {
         }
     }
 
-    @Tag("clients")
+    @Tag("release")
     @ParameterizedTest
     @EnumSource
     @SuppressWarnings("try")
@@ -223,7 +223,7 @@ class DnsClientsTest {
         assertThat(dig("7f000101.addr.consul")).containsExactly("127.0.1.1");
     }
 
-    @Tag("clients")
+    @Tag("release")
     @Test
     void digFollowsChanges() throws Exception {
         shop.start(shop.serve(FIRST));

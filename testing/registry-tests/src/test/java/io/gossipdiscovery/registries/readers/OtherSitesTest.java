@@ -39,7 +39,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /** Real clients read a bridge in the site eu. {@link Shop#SECOND} runs in us. */
-@Tag("clients")
+@Tag("release")
 class OtherSitesTest {
     private static final String PROMETHEUS =
             """

@@ -20,7 +20,7 @@ import java.net.http.HttpResponse;
 import java.util.List;
 
 /** Spring Cloud Consul reads the bridge, with its registration off. */
-@Tag("clients")
+@Tag("release")
 class SpringConsulClientTest {
     /** Spring Cloud logs this warning with any registry. */
     private static final String UNRELATED = ".*LoadBalancerCaffeineWarnLogger.*";

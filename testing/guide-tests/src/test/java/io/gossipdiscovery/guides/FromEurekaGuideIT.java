@@ -1,9 +1,7 @@
 package io.gossipdiscovery.guides;
 
-import static io.gossipdiscovery.guides.Dependency.CONSUL;
 import static io.gossipdiscovery.guides.Dependency.EUREKA_CLIENT;
 import static io.gossipdiscovery.guides.Dependency.EUREKA_SERVER;
-import static io.gossipdiscovery.guides.Dependency.MIGRATION;
 import static io.gossipdiscovery.guides.Dependency.STARTER;
 import static io.gossipdiscovery.guides.Network.eventually;
 
@@ -11,13 +9,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.GuidePage.Block;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-class MigrationGuideIT extends GuideWalkthrough {
+@Tag("release")
+class FromEurekaGuideIT extends GuideWalkthrough {
     private static final String OLD_ORDERS = "http://10.0.0.11";
     private static final String NEW_ORDERS = "http://10.0.0.12";
 
@@ -41,27 +41,8 @@ class MigrationGuideIT extends GuideWalkthrough {
             management.endpoints.web.exposure.include: serviceregistry
             """;
 
-    MigrationGuideIT() {
-        super("migrate.md", "consul");
-    }
-
-    @Test
-    void swappedApplicationsFindEachOtherAndNameALeftover() {
-        admin().run(page.block("openssl rand"));
-        String gossip = page.block("seeds:").text();
-
-        Server shop =
-                on("10.0.0.10").startApplication("shop", Set.of(STARTER), gossip, "calls: orders");
-        Server orders =
-                on("10.0.0.9")
-                        .startApplication(
-                                "orders",
-                                Set.of(STARTER),
-                                gossip,
-                                "eureka.instance.hostname: orders.example.com");
-
-        shop.awaitAnswersFrom("http://10.0.0.9");
-        orders.awaitOutput("eureka.instance.hostname -> registration.host");
+    FromEurekaGuideIT() {
+        super("migrate.md");
     }
 
     @Test
@@ -165,37 +146,6 @@ class MigrationGuideIT extends GuideWalkthrough {
                 () ->
                         assertThat(admin().run("curl -fsS 10.0.0.10:8080/call/news"))
                                 .isEqualTo(OLD_ORDERS));
-    }
-
-    /** {@code FromConsulTest} takes the same steps, and the way back, under load. */
-    @Test
-    void theChecksShowTheProgressFromConsul() {
-        Machine machine = on("10.0.0.8");
-        Block progress = page.block("gossip-id");
-        String[] settings = {
-            page.block("seeds:").text(),
-            page.block("gossip,serviceregistry").text(),
-            page.block("health-group").text()
-        };
-        machine.run(page.block("openssl rand"));
-        machine.start("consul agent -dev -log-level warn");
-        eventually(() -> machine.run("consul services register -name stock"));
-        eventually(() -> assertThat(machine.run(progress.text())).isEqualTo("1 stock only-consul"));
-        machine.run("consul services deregister -id stock");
-
-        Server both =
-                machine.startApplication("orders", Set.of(CONSUL, STARTER, MIGRATION), settings);
-        Server gossipOnly = on("10.0.0.9").startApplication("orders", Set.of(STARTER), settings);
-        machine.check(progress);
-        gossipOnly.awaitOutput("Started Application");
-        eventually(
-                () ->
-                        assertThat(admin().run(page.block("gossip services --")))
-                                .containsPattern("10.0.0.8:8080 +up")
-                                .containsPattern("10.0.0.9:8080 +up"));
-
-        both.stop();
-        eventually(() -> assertThat(machine.run(progress.text())).isEmpty());
     }
 
     private void awaitShopIsOutOfServiceAt(String registry) {
