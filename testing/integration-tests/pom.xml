@@ -188,7 +188,7 @@
             <id>integration</id>
             <properties>
                 <suite.skipTests>false</suite.skipTests>
-                <!-- In this module, the tag "slow" means that only the checks before a release repeat the test on Spring Boot 3. -->
+                <!-- This suite also runs the slow tests, which ./dev boot3 leaves out. -->
                 <excludedGroups>release</excludedGroups>
             </properties>
         </profile>

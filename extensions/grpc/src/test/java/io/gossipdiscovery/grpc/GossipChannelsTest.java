@@ -375,8 +375,7 @@ class GossipChannelsTest {
 
     /** {@code ProblemTrackerTest} checks that these counts become a problem if they last. */
     @Test
-    @Tag("slow")
-    void theNodeReportsServicesWhoseCallsFail() throws IOException {
+    void theNodeCountsTheCallsThatFail() throws IOException {
         register("a", new AtomicBoolean(true));
         ManagedChannel failing = build(orders());
         ManagedChannel missing = build(GossipChannels.newBuilder(node, "gossip:///vets", PLAIN));
