@@ -489,6 +489,8 @@
                                     <goal>prepare-agent</goal>
                                 </goals>
                                 <configuration>
+                                    <!-- Otherwise, the agent looks up the host name, and the JVM then ignores the hosts file that some tests set later. -->
+                                    <sessionId>${project.artifactId}</sessionId>
                                     <includes>
                                         <include>io.gossipdiscovery.*</include>
                                     </includes>
