@@ -412,6 +412,10 @@
             <modules>
                 <module>testing/boot3-tests</module>
             </modules>
+            <properties>
+                <!-- Of the slow tests, only those with the tag "boot3" run. The checks before a release run all. -->
+                <excludedGroups>slow &amp; !boot3</excludedGroups>
+            </properties>
         </profile>
         <!-- Runs the benchmarks, see docs/reference/benchmarks.md. Other builds do not download what they compare us with. -->
         <profile>

@@ -23,8 +23,6 @@
         <boot3.original>${project.basedir}/../../gossip-discovery-spring-boot-starter</boot3.original>
         <!-- Spring Framework 6 has no API versions. -->
         <boot3.excluded>**/ApiVersionTest.java</boot3.excluded>
-        <!-- ./dev boot3 also runs the starter's slow tests. -->
-        <excludedGroups/>
     </properties>
 
     <dependencyManagement>

@@ -52,6 +52,7 @@ import javax.net.ssl.SSLHandshakeException;
 
 /** How many calls fail when an instance stops without notice. */
 @Tag("slow")
+@Tag("boot3")
 class FailedCallsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final int CALLS = 40;

@@ -50,6 +50,7 @@ import java.util.stream.Stream;
 
 /** When calls go to the address in {@code load-balancer.fallback}. No call is retried. */
 @Tag("slow")
+@Tag("boot3")
 class FallbackCallsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Applications APPLICATIONS = new Applications();

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.Map;
 
 @Tag("slow")
+@Tag("boot3")
 class LoadBalancerDefaultsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

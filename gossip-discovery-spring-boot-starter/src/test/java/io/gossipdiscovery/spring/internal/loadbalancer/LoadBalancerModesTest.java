@@ -41,6 +41,7 @@ import java.util.stream.IntStream;
 
 /** Which instances are called, with each configuration of Spring Cloud LoadBalancer. */
 @Tag("slow")
+@Tag("boot3")
 class LoadBalancerModesTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

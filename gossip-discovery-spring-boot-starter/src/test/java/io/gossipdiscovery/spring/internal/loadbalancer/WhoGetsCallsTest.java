@@ -40,6 +40,7 @@ import java.util.function.Function;
 
 /** The load balancer and the endpoint agree on the instances that get calls. */
 @Tag("slow")
+@Tag("boot3")
 class WhoGetsCallsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final int CALLS = 20;

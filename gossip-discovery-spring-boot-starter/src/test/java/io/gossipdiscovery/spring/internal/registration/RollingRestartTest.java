@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** An instance stops as soon as its replacement has started. */
 @Tag("slow")
+@Tag("boot3")
 class RollingRestartTest {
     private static final int RESTARTS = 3;
 
