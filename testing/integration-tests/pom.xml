@@ -188,7 +188,7 @@
             <id>integration</id>
             <properties>
                 <suite.skipTests>false</suite.skipTests>
-                <!-- This suite also runs the slow tests, which ./dev boot3 leaves out. -->
+                <!-- This suite also runs the slow tests. Their tag matters only to ./dev boot3. -->
                 <excludedGroups>release</excludedGroups>
             </properties>
         </profile>

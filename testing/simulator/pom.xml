@@ -16,7 +16,7 @@
     <description>Runs many nodes in one JVM on virtual time. Each run can be repeated from its seed.</description>
 
     <properties>
-        <!-- These tests run long enough for the second compiler. With its default limits for inlining, it uses almost as much CPU time as they do. -->
+        <!-- These tests run long enough for the second compiler. With its default limits for inlining, compiling takes about a third of the CPU time. -->
         <test.jit>-XX:FreqInlineSize=50 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=500</test.jit>
         <automatic.module.name>io.gossipdiscovery.sim</automatic.module.name>
     </properties>
