@@ -61,6 +61,7 @@ items:
               env:
                 - {name: SPRING_APPLICATION_NAME, value: payments}
                 - {name: GOSSIP_DISCOVERY_REGISTRATION_STATUSFILE, value: /etc/gossip-status/status}
+                - {name: GOSSIP_DISCOVERY_INSTANCEID, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
                 - {name: GOSSIP_DISCOVERY_ADVERTISE_ADDRESS, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
                 - {name: JDK_JAVA_OPTIONS, value: "-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1"}
               volumeMounts:

@@ -41,6 +41,11 @@ spec:
           env:
             - name: SPRING_APPLICATION_NAME
               value: orders
+            # The names on the cluster page then work with kubectl logs.
+            - name: GOSSIP_DISCOVERY_INSTANCEID
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
             - name: GOSSIP_DISCOVERY_ADVERTISE_ADDRESS
               valueFrom:
                 fieldRef:

@@ -39,6 +39,11 @@ spec:
               value: orders
             - name: GOSSIP_DISCOVERY_LANE
               value: pr-42
+            # The names on the cluster page then work with kubectl logs.
+            - name: GOSSIP_DISCOVERY_INSTANCEID
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
             - name: GOSSIP_DISCOVERY_ADVERTISE_ADDRESS
               valueFrom:
                 fieldRef:

@@ -153,11 +153,12 @@ tests:
   - name: each kind in the list of problems causes one alert
     interval: 1m
     input_series:
-      - series: gossip_problems{gossip_cluster="shop", kind="calls_fail", job="cart", instance="a"}
+      # With the scrape configuration of the guide, all applications have the same job.
+      - series: gossip_calls_failing{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", job="spring", instance="a"}
         values: 0x9 1
-      - series: gossip_problems{gossip_cluster="shop", kind="calls_fail", job="cart", instance="b"}
-        values: 0x9 2
-      - series: gossip_problems{gossip_cluster="shop", kind="calls_fail", job="stock", instance="c"}
+      - series: gossip_calls_failing{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", job="spring", instance="b"}
+        values: 0x9 1
+      - series: gossip_calls_failing{gossip_cluster="shop", gossip_application="stock", gossip_service="tax", job="spring", instance="c"}
         values: 0x10
       - series: gossip_problems{gossip_cluster="shop", kind="site_impaired", job="cart", instance="a"}
         values: 0x8 1 1
@@ -182,10 +183,11 @@ tests:
           - exp_labels:
               severity: critical
               gossip_cluster: shop
-              job: cart
+              gossip_application: cart
+              gossip_service: stock
             exp_annotations:
-              summary: Most calls of cart to a service fail
-              description: "2 of its instances report this. Their cluster page, their log and their health details name the service."
+              summary: Most calls from cart to stock fail
+              description: "2 of its instances report this. If several services fail, any cluster page shows where the failures begin."
 
   - name: each problem with a site causes one alert for the cluster
     interval: 1m

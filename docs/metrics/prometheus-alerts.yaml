@@ -2,18 +2,19 @@
 #
 # Clusters in different Kubernetes namespaces may have the same name, so the rules also group by the label "namespace".
 # Outside Kubernetes there is no such label, and the rules work without it.
+# A node without Spring, such as an agent, has no label "gossip_application", so the texts name its job instead.
 groups:
   - name: gossip-discovery
     rules:
-      # The first two rules read the same list of problems as the cluster page and the health details.
+      # The first two rules read the same list of problems as the log and the health details.
       # A problem is in that list only after it has lasted, so failing calls need no further delay.
       - alert: GossipCallsFail
-        expr: count by (gossip_cluster, namespace, job) (gossip_problems{kind="calls_fail"} > 0)
+        expr: count by (gossip_cluster, namespace, gossip_application, gossip_service) (gossip_calls_failing > 0)
         labels:
           severity: critical
         annotations:
-          summary: "Most calls of {{ $labels.job }} to a service fail"
-          description: "{{ $value }} of its instances report this. Their cluster page, their log and their health details name the service."
+          summary: "Most calls from {{ $labels.gossip_application }} to {{ $labels.gossip_service }} fail"
+          description: "{{ $value }} of its instances report this. If several services fail, any cluster page shows where the failures begin."
 
       - alert: GossipProblem
         expr: count by (gossip_cluster, namespace, kind) (gossip_problems{kind!="calls_fail"} > 0)
@@ -48,14 +49,14 @@ groups:
 
       - alert: GossipMembersMissing
         expr: |
-          sum by (gossip_cluster, namespace, job, instance) (gossip_members{status=~"alive|suspect"})
+          sum by (gossip_cluster, namespace, gossip_application, job, instance) (gossip_members{status=~"alive|suspect"})
             < on (gossip_cluster, namespace) group_left
           count by (gossip_cluster, namespace) (gossip_isolated)
         for: 2m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }} at {{ $labels.instance }} does not know all members"
+          summary: "{{ or $labels.gossip_application $labels.job }} at {{ $labels.instance }} does not know all members"
           description: "It knows {{ $value }} of the running members, and does not call the others. Check its seeds and the firewall."
 
       - alert: GossipNodeIsolated
@@ -64,7 +65,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "No other node replies to {{ $labels.job }} at {{ $labels.instance }}"
+          summary: "No other node replies to {{ or $labels.gossip_application $labels.job }} at {{ $labels.instance }}"
           description: "It keeps the instances that it knows for 5 minutes. Check the network of its machine."
 
       - alert: GossipNodeStalled
@@ -73,7 +74,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "The node of {{ $labels.job }} at {{ $labels.instance }} does not work"
+          summary: "The node of {{ or $labels.gossip_application $labels.job }} at {{ $labels.instance }} does not work"
           description: "It learns of no changes, and gets no calls. Its log says why. Look at its heap and its CPU, or restart it."
 
       - alert: GossipNodeUnreached
@@ -82,7 +83,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Other nodes cannot reach {{ $labels.job }} at {{ $labels.instance }}"
+          summary: "Other nodes cannot reach {{ or $labels.gossip_application $labels.job }} at {{ $labels.instance }}"
           description: "They consider it dead. Check gossip.discovery.advertise.address, and open its port for UDP and TCP."
 
       - alert: GossipInstanceUnreachable
@@ -91,7 +92,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Callers cannot connect to {{ $labels.job }} at {{ $labels.instance }}"
+          summary: "Callers cannot connect to {{ or $labels.gossip_application $labels.job }} at {{ $labels.instance }}"
           description: "The application is running. Check gossip.discovery.registration.host, gossip.discovery.registration.port and the firewall."
 
       - alert: GossipNodeUnprotected
@@ -100,7 +101,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }} at {{ $labels.instance }} can be used without a key or a token"
+          summary: "{{ or $labels.gossip_application $labels.job }} at {{ $labels.instance }} can be used without a key or a token"
           description: "Everybody who reaches its port can redirect calls. Set gossip.discovery.security.key, remove 'plain' from the keys, and give an open bridge a token file."
 
       - alert: GossipNodeSlow
@@ -108,19 +109,19 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }} at {{ $labels.instance }} often replies too late"
+          summary: "{{ or $labels.gossip_application $labels.job }} at {{ $labels.instance }} often replies too late"
           description: "It may be suspect for a moment each time. Check its CPU, its garbage collection and its network."
 
       - alert: GossipPacketsRejected
         expr: |
-          sum by (gossip_cluster, namespace, job, instance, reason) (
+          sum by (gossip_cluster, namespace, gossip_application, job, instance, reason) (
             rate(gossip_rejected_total{reason!~"empty|foreign|own_address|stale|unknown_member|unknown_message|wrong_generation"}[5m])
           ) > 0
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }} at {{ $labels.instance }} rejects packets: {{ $labels.reason }}"
+          summary: "{{ or $labels.gossip_application $labels.job }} at {{ $labels.instance }} rejects packets: {{ $labels.reason }}"
           description: "Probably a node has other settings or another version. Look up the reason in docs/reference/monitoring.md."
 
       - alert: GossipNodeFailed
@@ -128,7 +129,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "An error on the thread of gossip-discovery, in {{ $labels.job }} at {{ $labels.instance }}"
+          summary: "An error on the thread of gossip-discovery, in {{ or $labels.gossip_application $labels.job }} at {{ $labels.instance }}"
           description: "The node continues. Its log has the first error. Unless that is an OutOfMemoryError, please report it."
 
       # The following rules are for several sites. All nodes report the same, so each gives one alert for a cluster.

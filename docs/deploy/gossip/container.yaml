@@ -9,5 +9,8 @@ envFrom:
 env:
   - name: GOSSIP_DISCOVERY_ADVERTISE_ADDRESS
     valueFrom: {fieldRef: {fieldPath: status.podIP}}
+  # The names on the cluster page then work with kubectl logs.
+  - name: GOSSIP_DISCOVERY_INSTANCEID
+    valueFrom: {fieldRef: {fieldPath: metadata.name}}
 volumeMounts:
   - {name: gossip-key, mountPath: /etc/gossip, readOnly: true}

@@ -31,6 +31,11 @@ replacements:
       - select: *deployments
         fieldPaths: ["spec.template.spec.containers.0.env.[name=new-gossip-entry]"]
         options: {create: true}
+  - source: {kind: GossipContainer, fieldPath: env.1}
+    targets:
+      - select: *deployments
+        fieldPaths: ["spec.template.spec.containers.0.env.[name=new-gossip-entry]"]
+        options: {create: true}
   - source: {kind: GossipContainer, fieldPath: volumeMounts.0}
     targets:
       - select: *deployments

@@ -3,21 +3,54 @@ package io.gossipdiscovery.diagnostics;
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.ProblemKind;
 
+import org.jspecify.annotations.Nullable;
+
+import java.time.Instant;
+import java.util.List;
+
 /**
  * A problem that an operator should know about. Immutable. The wording of the texts may change in
  * any release.
  *
- * @param subject the name of the affected service or site. For a problem that a node announces, it
- *     is the address of that node
- * @param affectsCalls whether calls of this application are affected now. If not, the problem may
- *     affect them later, or affects only other applications
+ * @param subject the name of the service, application, instance, zone or site that the summary is
+ *     about. For a problem of a node, it is the address of that node
+ * @param affectsCalls whether calls are affected now. In a node's {@linkplain Diagnostics#problems
+ *     own list}, only the calls of its application count
  * @param summary one English sentence, such as "Most calls to stock fail."
- * @param detail the cause, the effect or what to do, in one or more English sentences
+ * @param detail the evidence, the effect or what to do, in English sentences
+ * @param since when the fault began, by the clock of this node, or null if that is unknown
+ * @param services the services whose instances or incoming calls the problem is about
+ * @param affected the applications whose calls fail, the direct callers first. It is empty in a
+ *     node's own list
  * @since 0.1.0
  */
 @UnstableApi
 public record Problem(
-        ProblemKind kind, String subject, boolean affectsCalls, String summary, String detail) {
+        ProblemKind kind,
+        String subject,
+        boolean affectsCalls,
+        String summary,
+        String detail,
+        @Nullable Instant since,
+        List<String> services,
+        List<String> affected) {
+
+    /** Makes unmodifiable copies of the lists. */
+    public Problem {
+        services = List.copyOf(services);
+        affected = List.copyOf(affected);
+    }
+
+    /** Creates a problem without a time, services or affected applications. */
+    public Problem(
+            ProblemKind kind, String subject, boolean affectsCalls, String summary, String detail) {
+        this(kind, subject, affectsCalls, summary, detail, null, List.of(), List.of());
+    }
+
+    /** Returns a copy that is about these services, and that began at this time if it is known. */
+    public Problem about(List<String> services, @Nullable Instant since) {
+        return new Problem(kind, subject, affectsCalls, summary, detail, since, services, affected);
+    }
 
     /** Returns the summary and the detail as one line. */
     public String text() {

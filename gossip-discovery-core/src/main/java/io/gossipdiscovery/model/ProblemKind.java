@@ -3,20 +3,32 @@ package io.gossipdiscovery.model;
 import io.gossipdiscovery.annotation.UnstableApi;
 
 /**
- * The kinds of problems that a node reports, ordered by decreasing severity. Later versions may add
- * kinds.
+ * The kinds of problems. The cluster page and the command line show all of them, but a node's own
+ * list has only those that are {@linkplain #isMonitored monitored}. Later versions may add kinds.
  *
  * @since 0.1.0
  */
 @UnstableApi
 public enum ProblemKind {
-    /** Most of this application's calls to a service have failed for about 30 seconds. */
-    CALLS_FAIL,
+    /** This node has failed or is cut off, so what it knows may be out of date. */
+    NODE_IMPAIRED,
+
+    /** The calls of one application fail, although other calls to the same service succeed. */
+    CALLER_FAILS,
 
     /**
-     * Gossip has known instances of a service, but has no usable one now, so this application's
-     * calls go to its fallback address.
+     * Most calls to a service fail. A node's own list has this problem once the calls of its
+     * application have failed for about 30 seconds.
      */
+    CALLS_FAIL,
+
+    /** Calls to a service take far longer than usual, and calls to its callers fail meanwhile. */
+    CALLS_SLOW,
+
+    /** Calls to a service go to another site. */
+    FAILOVER,
+
+    /** Calls to a service go to its fallback address, although gossip has known instances of it. */
     FALLBACK,
 
     /**
@@ -48,11 +60,26 @@ public enum ProblemKind {
      */
     BRIDGE_FULL,
 
+    /** Callers avoid some instances of a service, because these have failed calls or were slow. */
+    INSTANCES_AVOIDED,
+
+    /** Some instances of a service or a zone have crashed, are unhealthy or do not reply. */
+    INSTANCES_LOST,
+
+    /** No member of an application has reported its calls, so it is unknown whether they work. */
+    CALLS_UNKNOWN,
+
+    /** Some members have another view of the cluster than this node. */
+    VIEWS_DIFFER,
+
     /**
      * A bridge (a node that serves registry APIs such as Eureka's) accepts requests from other
      * machines without an access token.
      */
-    BRIDGE_OPEN;
+    BRIDGE_OPEN,
+
+    /** A service has no healthy instance, or has had one only earlier in the last hour. */
+    NO_INSTANCE;
 
     /**
      * Returns whether problems of this kind are detected by the affected node itself, which
@@ -60,6 +87,21 @@ public enum ProblemKind {
      * because each node derives them from its own catalog and the results of its calls.
      */
     public boolean isAnnounced() {
-        return compareTo(UDP_BLOCKED) >= 0;
+        return switch (this) {
+            case UDP_BLOCKED, TCP_BLOCKED, BRIDGE_SELF_PRESERVATION, BRIDGE_FULL, BRIDGE_OPEN ->
+                    true;
+            default -> false;
+        };
+    }
+
+    /**
+     * Returns whether a node looks for problems of this kind all the time, and so reports them in
+     * its log, its health details and its metrics. The other kinds are found on demand.
+     */
+    public boolean isMonitored() {
+        return switch (this) {
+            case CALLS_FAIL, FALLBACK, LAST_RESORT, SITE_IMPAIRED -> true;
+            default -> isAnnounced();
+        };
     }
 }

@@ -385,7 +385,12 @@ class GossipChannelsTest {
                         () -> {
                             awaitUnavailable(failing, "");
                             awaitUnavailable(missing, "has no instance to call");
-                            assertThat(((RunningNode) node).diagnostics().callGraph().get().edges())
+                            assertThat(
+                                            ((RunningNode) node)
+                                                    .diagnostics()
+                                                    .diagnose()
+                                                    .callGraph()
+                                                    .edges())
                                     .allMatch(it -> it.calls() > 0 && it.failures() == it.calls())
                                     .map(CallGraph.Edge::service)
                                     .containsExactlyInAnyOrder("orders", "vets");

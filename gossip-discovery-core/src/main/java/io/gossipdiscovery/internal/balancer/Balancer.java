@@ -124,7 +124,7 @@ public final class Balancer<T> {
         TrackedInstance record = instances.memberOf(instance, nowNanos).record();
         Call<T> call = new Call<>(this, instance, record, nowNanos);
         instances.start(call);
-        recentCalls.markInUse(nowNanos);
+        recentCalls.started(nowNanos);
         reporter.callStarted(call.record, nowNanos);
         return call;
     }
@@ -140,11 +140,15 @@ public final class Balancer<T> {
         // Mono.zip cancels its other calls as soon as one fails.
         boolean isEarly = failure == null && record.group.isEarly(nowNanos - call.startNanos);
         Outcome outcome = isEarly && reported == Outcome.TIMEOUT ? Outcome.ABANDONED : reported;
-        if (outcome != Outcome.ABANDONED) {
-            recentCalls.add(outcome.isFault(), nowNanos - call.startNanos, nowNanos);
-        } else if (record.group.isHanging(nowNanos - call.startNanos)) {
+        long duration = nowNanos - call.startNanos;
+        if (outcome == Outcome.ABANDONED && !record.group.isHanging(duration)) {
             // A cancelled call counts as a failure only if it had already waited far too long.
-            recentCalls.add(true, nowNanos - call.startNanos, nowNanos);
+            recentCalls.cancelled();
+        } else {
+            recentCalls.add(
+                    symptomOf(outcome, failure, record.group.isOverdue(duration)),
+                    duration,
+                    nowNanos);
         }
         if (!record.isGone) {
             boolean wasOutlier = record.detector.isOutlier();
@@ -159,12 +163,24 @@ public final class Balancer<T> {
         }
     }
 
+    private static @Nullable Symptom symptomOf(
+            Outcome outcome, @Nullable ConnectionFailure failure, boolean isOverdue) {
+        if (failure != null && failure != ConnectionFailure.BROKEN) {
+            return Symptom.NO_CONNECTION;
+        }
+        return switch (outcome) {
+            case ERROR -> Symptom.ERROR;
+            case TIMEOUT, ABANDONED -> Symptom.TIMEOUT;
+            case SUCCESS, DECLINED -> isOverdue ? Symptom.SLOW : null;
+        };
+    }
+
     /**
      * Records a call that failed because there was no instance. An empty pick does not count by
      * itself, because an application may pick without making a call.
      */
     public void foundNoInstance(long nowNanos) {
-        recentCalls.add(true, 0, nowNanos);
+        recentCalls.add(Symptom.NO_INSTANCE, 0, nowNanos);
     }
 
     /**
@@ -234,6 +250,14 @@ public final class Balancer<T> {
                 (target, it) ->
                         it.fault(areCallsFailing).ifPresent(fault -> faults.put(target, fault)));
         return faults;
+    }
+
+    /**
+     * Returns the other site to which calls fail over, or an empty string if none do. This method
+     * does not wait for a concurrent pick.
+     */
+    public String failoverSite() {
+        return reporter.failoverSite;
     }
 
     /** Removes the events that are worth logging, and passes them on, oldest first. */

@@ -30,12 +30,6 @@ public final class RecentCalls {
     private static final long FAILING_NANOS = 25 * SECOND_NANOS;
 
     /**
-     * The minimum number of failed calls before a service is reported as failing, however rarely it
-     * is called.
-     */
-    private static final int MIN_FAILURES = 3;
-
-    /**
      * The length of the time window for detecting a recovery. The window ends with the latest call.
      * The service counts as recovered if more than half of the calls in it succeeded.
      */
@@ -61,6 +55,7 @@ public final class RecentCalls {
      */
     private final Deque<Second> seconds = new ArrayDeque<>();
 
+    private final StreakTracker streak = new StreakTracker();
     private volatile @Nullable Long usedNanos;
 
     private static final class Second {
@@ -98,8 +93,32 @@ public final class RecentCalls {
         }
     }
 
-    /** Adds a call. Its duration is zero if it found no instance, or if it was a stream. */
-    synchronized void add(boolean hasFailed, long durationNanos, long nowNanos) {
+    synchronized void started(long nowNanos) {
+        markInUse(nowNanos);
+        streak.started(nowNanos);
+    }
+
+    /** Records that the application has cancelled a call before it could fail. */
+    synchronized void cancelled() {
+        streak.stopWaiting();
+    }
+
+    /**
+     * Adds a call that has ended.
+     *
+     * @param symptom null if the call has succeeded in the usual time
+     * @param durationNanos zero if the call found no instance, or if it was a stream
+     */
+    synchronized void add(@Nullable Symptom symptom, long durationNanos, long nowNanos) {
+        boolean hasFailed = symptom != null && symptom != Symptom.SLOW;
+        if (symptom != Symptom.SLOW) {
+            streak.stopWaiting();
+        }
+        if (symptom != null && hasFailed) {
+            streak.failed(symptom, nowNanos - durationNanos, nowNanos);
+        } else {
+            streak.succeeded(symptom == null, nowNanos - durationNanos, nowNanos);
+        }
         Second latest = seconds.peekFirst();
         if (latest == null || nowNanos - latest.startNanos >= SECOND_NANOS) {
             latest = new Second(nowNanos);
@@ -142,6 +161,17 @@ public final class RecentCalls {
         return Optional.of(new Summary(sum.calls, sum.failures, averageMillis, idleMillis));
     }
 
+    /**
+     * Returns what the latest calls show. This reacts within seconds, whereas {@link #areFailing}
+     * waits until the failures are worth an alert.
+     */
+    public synchronized Streak streak(long nowNanos) {
+        boolean areFailing = areFailing(nowNanos);
+        return areFailing || wasUsedWithin(StreakTracker.MEMORY_NANOS, nowNanos)
+                ? streak.at(areFailing, nowNanos)
+                : Streak.UNKNOWN;
+    }
+
     void markInUse(long nowNanos) {
         usedNanos = nowNanos;
     }
@@ -159,7 +189,7 @@ public final class RecentCalls {
     /**
      * Returns whether more than half of the recent calls have failed. To rule out a brief glitch,
      * the calls must span at least {@link #FAILING_NANOS} and include at least {@link
-     * #MIN_FAILURES} failures. Returns false if the service has recovered or is no longer being
+     * Streak#MIN_LENGTH} failures. Returns false if the service has recovered or is no longer being
      * called.
      *
      * <p>A call has failed if it got no instance, no connection, no answer in time, or an error
@@ -184,7 +214,7 @@ public final class RecentCalls {
             calls += second.calls;
             failures += second.failures;
             if (second.failures > 0
-                    && failures >= MIN_FAILURES
+                    && failures >= Streak.MIN_LENGTH
                     && latestNanos - second.startNanos >= FAILING_NANOS) {
                 return 2 * failures > calls && nowNanos - latestNanos < idleNanos;
             }

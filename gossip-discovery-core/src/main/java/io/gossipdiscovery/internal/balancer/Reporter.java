@@ -27,7 +27,9 @@ final class Reporter {
     final Queue<BalancerEvent> events = new LinkedBlockingQueue<>(MAX_EVENTS);
 
     private final InstanceTable<?> instances;
-    private boolean hasLeftSite;
+
+    /** The site to which the current failover has last sent a call, or empty if there is none. */
+    volatile String failoverSite = "";
 
     /** The instance of the latest call, if it was already failing when that call started. */
     private @Nullable TrackedInstance calledWhileFailing;
@@ -43,12 +45,15 @@ final class Reporter {
     void callStarted(TrackedInstance record, long nowNanos) {
         calledWhileFailing = record.health.at(nowNanos) == 0 ? record : null;
         String site = record.candidate.site();
+        boolean hasLeftSite = !failoverSite.isEmpty();
+        if (!site.isEmpty()) {
+            failoverSite = site;
+        }
         if (!site.isEmpty() && !hasLeftSite) {
-            hasLeftSite = true;
             Optional<String> text = failover(shares(nowNanos)).map(Failover::text);
             add(Kind.FAILOVER_STARTED, record, text.orElse("a call goes to " + site));
         } else if (hasLeftSite && !instances.isFailingOver(nowNanos)) {
-            hasLeftSite = false;
+            failoverSite = "";
             add(Kind.FAILOVER_ENDED, record, "");
         }
     }
@@ -99,7 +104,9 @@ final class Reporter {
         sites.remove("");
         // The application's routing rules may keep the calls with failing local instances.
         if (sites.isEmpty()
-                || !hasLeftSite && calledWhileFailing != null && !calledWhileFailing.isGone) {
+                || failoverSite.isEmpty()
+                        && calledWhileFailing != null
+                        && !calledWhileFailing.isGone) {
             return Optional.empty();
         }
         long here = shares.keySet().stream().filter(it -> it.candidate.site().isEmpty()).count();

@@ -88,7 +88,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     private final History history;
     private final WarningLogger warnings;
     private final ProblemMonitor problems;
-    private final CallGraphSource calls;
+    private final DiagnosisSource diagnosis;
     private final PeerSearch peerSearch;
     private final JoinTracker join;
     private final List<SwimListener> listeners = new ArrayList<>();
@@ -143,8 +143,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
                 new History(self, CLOCK, eventLoop.counters()::bytes, new ClusterEventLogger(log));
         view.recordWith(history::catalogChanged);
         warnings = new WarningLogger(view, !seeds.answers().isEmpty());
-        problems = new ProblemMonitor(view.driver(), history);
-        calls = new CallGraphSource(this);
+        problems = new ProblemMonitor(view.driver(), history, view::notifyWatchers);
+        diagnosis = new DiagnosisSource(this);
         peerSearch = new PeerSearch(config, seeds, view, threads, keyWarnings);
         join = new JoinTracker(view::members, seeds::answers, !config.seeds().isEmpty());
         newest = newRuntime(self, eventLoop, transport);
@@ -187,7 +187,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     private void begin() {
         messageHandlers.respond(
                 ReadOnlyRequestHandler.QUERY, query -> ReadOnlyRequestHandler.settingsAnswer(this));
-        messageHandlers.respond(CallGraphSource.QUERY, query -> calls.encodedReport());
+        messageHandlers.respond(DiagnosisSource.QUERY, query -> diagnosis.encodedReport());
         supervisor.start();
         await(started);
         peerSearch.start(supervisor.runtime(), this::seedsFound);
@@ -319,8 +319,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         return history;
     }
 
-    CallGraphSource calls() {
-        return calls;
+    DiagnosisSource diagnosis() {
+        return diagnosis;
     }
 
     ProblemMonitor problems() {

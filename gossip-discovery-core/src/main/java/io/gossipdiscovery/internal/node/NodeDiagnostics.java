@@ -7,13 +7,14 @@ import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.RecentCalls;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.report.CallGraph;
+import io.gossipdiscovery.internal.report.Diagnosis;
 import io.gossipdiscovery.internal.report.EncryptionStatus;
 import io.gossipdiscovery.internal.report.Explanation;
 import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.internal.report.MonitoredInstance;
 import io.gossipdiscovery.internal.report.NodeActivity;
 import io.gossipdiscovery.internal.report.SettingsComparison;
+import io.gossipdiscovery.internal.report.SharedResult;
 import io.gossipdiscovery.internal.report.TerminatedInstance;
 import io.gossipdiscovery.internal.transport.Counters;
 import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
@@ -37,11 +38,13 @@ import java.util.function.Supplier;
 
 /**
  * Implements the public {@link Diagnostics}, and adds what the cluster page, the metrics and the
- * bridge need to know about a node. Thread-safe, and no method blocks.
+ * bridge need to know about a node. Thread-safe. Only the methods that ask the members block.
  */
 public final class NodeDiagnostics implements Diagnostics {
     private final Node node;
     private final Seeds seeds;
+    private final SharedResult<SettingsComparison> settings =
+            new SharedResult<>(this::askForSettings);
 
     NodeDiagnostics(Node node, Seeds seeds) {
         this.node = node;
@@ -62,7 +65,7 @@ public final class NodeDiagnostics implements Diagnostics {
         startChecksSoon();
         return () -> {
             if (node.view().driver().balancers().remove(balancer)) {
-                node.calls().outgoing.keep(balancer, System.nanoTime());
+                node.diagnosis().outgoing.keep(balancer, System.nanoTime());
             }
         };
     }
@@ -72,7 +75,7 @@ public final class NodeDiagnostics implements Diagnostics {
      * problem.
      */
     public void setLaneCalls(Supplier<Map<String, RecentCalls>> calls) {
-        node.calls().outgoing.setLanes(calls);
+        node.diagnosis().outgoing.setLanes(calls);
     }
 
     /** Returns the marks of lanes for the keys that this node has now. */
@@ -82,19 +85,16 @@ public final class NodeDiagnostics implements Diagnostics {
 
     /** Sets the name under which this node's calls are shown if it registers no service. */
     public void setApplication(String name) {
-        node.calls().outgoing.setApplication(name);
+        node.diagnosis().outgoing.setApplication(name);
     }
 
     /**
-     * Returns who calls which service. This is the only method that makes the node ask the members
-     * about their calls, and all callers share one result for a few seconds. The future is complete
-     * if there is a recent result, and otherwise completes within 2 seconds, on a thread of this
-     * node.
-     *
-     * @throws IllegalStateException if this node has left or is closed
+     * Returns what is wrong in the cluster, and who calls which service. The node asks the members
+     * about their calls, and all readers share that result for a few seconds. Without a recent one,
+     * this method waits for at most {@link SharedResult#TIME_LIMIT}.
      */
-    public CompletableFuture<CallGraph> callGraph() {
-        return node.calls().graph();
+    public Diagnosis diagnose() {
+        return node.diagnosis().await();
     }
 
     /** Tells the node that a load balancer has asked for a port check. Does not block. */
@@ -103,15 +103,17 @@ public final class NodeDiagnostics implements Diagnostics {
     }
 
     /**
-     * Collects the versions and settings of all live members and reports the differences. The
-     * future completes on a thread of this node.
-     *
-     * @param timeout maximum time to wait for members that do not answer
-     * @throws IllegalStateException if this node has left or is closed
+     * Returns how the versions and settings of the live members differ, or empty if this node
+     * cannot ask them. It shares its result and waits as {@link #diagnose} does.
      */
-    public CompletableFuture<SettingsComparison> compareSettings(Duration timeout) {
+    public Optional<SettingsComparison> compareSettings() {
+        long now = System.nanoTime();
+        return Optional.ofNullable(settings.get(now).await(now));
+    }
+
+    private CompletableFuture<SettingsComparison> askForSettings() {
         return node.messaging()
-                .query(ReadOnlyRequestHandler.QUERY, new byte[0], timeout)
+                .query(ReadOnlyRequestHandler.QUERY, new byte[0], SharedResult.QUERY_TIMEOUT)
                 .thenApply(ReadOnlyRequestHandler::compare);
     }
 

@@ -192,6 +192,11 @@ public final class NodeView implements SwimListener, CatalogDriver.Host {
     public void published(CatalogSnapshot before, CatalogSnapshot after) {
         recorder.accept(before, after);
         changes.incrementAndGet();
+        notifyWatchers();
+    }
+
+    /** Makes each watcher look whether what it watches has changed. */
+    void notifyWatchers() {
         if (watchers.isWatched() && isNotifying.compareAndSet(false, true)) {
             threads.background()
                     .execute(

@@ -30,13 +30,15 @@ final class ProblemMonitor {
     private final ProblemTracker tracker;
     private final CatalogDriver view;
     private final History history;
+    private final Runnable onChange;
     private volatile List<Problem> problems = List.of();
     private long second;
 
     /** The keys of the current problems that were logged as a warning. */
     private final Set<String> warned = new HashSet<>();
 
-    ProblemMonitor(CatalogDriver view, History history) {
+    ProblemMonitor(CatalogDriver view, History history, Runnable onChange) {
+        this.onChange = onChange;
         this.history = history;
         this.view = view;
         tracker = new ProblemTracker(view.balancers());
@@ -60,6 +62,7 @@ final class ProblemMonitor {
                         .toList();
         problems = tracker.update(view.catalog(), members, nowNanos);
         if (!problems.equals(before)) {
+            onChange.run();
             Set<String> current =
                     problems.stream().map(ProblemMonitor::key).collect(Collectors.toSet());
             for (Problem it : before) {
@@ -71,7 +74,7 @@ final class ProblemMonitor {
                 if (isLogged(it, self()) && warned.add(key(it))) {
                     log.warn("Problem: {}", it.text());
                     if (it.kind() == ProblemKind.CALLS_FAIL) {
-                        history.callsFail(it.subject(), "This affects this application.");
+                        history.callsFail(it);
                     }
                 }
             }

@@ -52,7 +52,9 @@ final class ReadOnlyRequestHandler {
                             NodeSelections.of(
                                     node.view().members(), node.view().catalog(), it.service())));
         } else if (request instanceof ReadOnlyRequest.Calls) {
-            return Optional.of(node.calls().encodedReport());
+            return Optional.of(node.diagnosis().encodedReport());
+        } else if (request instanceof ReadOnlyRequest.Diagnose it) {
+            return Optional.of(it.encodeResponse(node.diagnosis().poll()));
         }
         return Optional.empty();
     }

@@ -9,13 +9,12 @@ import java.util.List;
  * Who calls which service, and whose calls fail, according to the members that were asked.
  * Immutable. It has only the calls that a load balancer of this library has seen.
  *
- * @param time when the members had responded
+ * @param time when the members were asked
  * @param members the number of members that may be running
  * @param asked how many of them the figures should cover. In a large cluster, they are a sample
  * @param missing those of the asked members whose calls are unknown, or known only in part
  * @param since from this time on, each application has had a member that reports its calls
  * @param edges sorted by caller and service
- * @param outages the services whose calls fail, the likely cause first
  */
 public record CallGraph(
         Instant time,
@@ -23,8 +22,7 @@ public record CallGraph(
         int asked,
         List<Missing> missing,
         Instant since,
-        List<Edge> edges,
-        List<Outage> outages) {
+        List<Edge> edges) {
 
     /** Why the calls of a member are unknown. */
     public enum Gap {
@@ -42,7 +40,7 @@ public record CallGraph(
      *
      * @param caller the first service of the calling members, or else the name of their application
      * @param members how many members of the application have called the service
-     * @param failingMembers how many of them report the problem that most of their calls fail
+     * @param failingMembers for how many of them the latest calls fail
      * @param millis the average duration of the calls, or zero if it is unknown
      */
     public record Edge(
@@ -59,17 +57,12 @@ public record CallGraph(
     /**
      * An instance that a caller avoids, or whose calls fail.
      *
+     * @param instance the name of the instance
      * @param why the fault as a text for people
      */
-    public record FaultyInstance(String host, int port, InstanceFault fault, String why) {}
-
-    /**
-     * A service whose calls fail.
-     *
-     * @param callers the applications whose calls to it fail
-     * @param indirectCallers the applications whose calls to those fail, at any depth
-     * @param detail one sentence that names both
-     */
-    public record Outage(
-            String service, List<String> callers, List<String> indirectCallers, String detail) {}
+    public record FaultyInstance(String instance, InstanceFault fault, String why) {
+        FaultyInstance(String instance, InstanceFault fault) {
+            this(instance, fault, fault.text());
+        }
+    }
 }

@@ -2,13 +2,14 @@ package io.gossipdiscovery.internal.report;
 
 import io.gossipdiscovery.internal.balancer.InstanceFault;
 import io.gossipdiscovery.internal.balancer.RecentCalls.Summary;
+import io.gossipdiscovery.internal.balancer.Streak;
+import io.gossipdiscovery.internal.balancer.Symptom;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.internal.swim.message.Codec;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -26,22 +27,31 @@ public record CallReport(String application, List<Callee> services, boolean isTr
     /** The maximum number of faulty instances of all services together. */
     public static final int MAX_FAULTS = 32;
 
-    /** No process has run for this long, so a longer time in a report is malformed. */
-    private static final long MAX_MILLIS = Duration.ofDays(20 * 365).toMillis();
-
     public static final CallReport EMPTY = new CallReport("", List.of(), false);
 
     /**
      * The calls to one service.
      *
-     * @param isFailing whether the caller has the problem {@code CALLS_FAIL} for it
+     * @param detour the name of the site to which the calls fail over, or {@link #FALLBACK}. It is
+     *     empty if they go to instances of this site
      */
-    public record Callee(String service, Summary calls, boolean isFailing, List<Fault> faults) {
+    public record Callee(
+            String service, Summary calls, Streak streak, String detour, List<Fault> faults) {
+        /** The detour through the fallback address. No site can have this name. */
+        public static final String FALLBACK = "the fallback address";
+
+        /** Describes calls that are counted, but are no evidence about the service. */
+        Callee(String service, Summary calls) {
+            this(service, calls, Streak.UNKNOWN, "", List.of());
+        }
 
         Callee plus(Callee other) {
-            List<Fault> all =
-                    Stream.concat(faults.stream(), other.faults.stream()).distinct().toList();
-            return new Callee(service, calls.plus(other.calls), isFailing || other.isFailing, all);
+            return new Callee(
+                    service,
+                    calls.plus(other.calls),
+                    streak.worse(other.streak),
+                    detour.isEmpty() ? other.detour : detour,
+                    Stream.concat(faults.stream(), other.faults.stream()).distinct().toList());
         }
     }
 
@@ -49,7 +59,7 @@ public record CallReport(String application, List<Callee> services, boolean isTr
     public record Fault(String host, int port, InstanceFault kind) {}
 
     CallReport readOrWrite(Codec codec) {
-        Callee any = new Callee("", new Summary(0, 0, 0, 0), false, List.of());
+        Callee any = new Callee("", new Summary(0, 0, 0, 0));
         CallReport report =
                 new CallReport(
                         text(codec, application),
@@ -68,17 +78,18 @@ public record CallReport(String application, List<Callee> services, boolean isTr
                 new Summary(
                         codec.count((int) it.calls.calls()),
                         codec.count((int) it.calls.failures()),
-                        codec.varint(it.calls.averageMillis()),
-                        codec.varint(it.calls.idleMillis()));
-        Codec.check(
-                !service.isEmpty()
-                        && calls.failures() <= calls.calls()
-                        && Math.max(calls.averageMillis(), calls.idleMillis()) <= MAX_MILLIS,
-                DropReason.MALFORMED);
+                        millis(codec, it.calls.averageMillis()),
+                        millis(codec, it.calls.idleMillis()));
+        Codec.check(!service.isEmpty() && calls.failures() <= calls.calls(), DropReason.MALFORMED);
         return new Callee(
                 service,
                 calls,
-                codec.flag(it.isFailing),
+                new Streak(
+                        codec.count((int) Math.min(it.streak.length(), Integer.MAX_VALUE)),
+                        codec.constant(it.streak.symptom(), Symptom.ERROR),
+                        millis(codec, it.streak.beganMillis()),
+                        millis(codec, it.streak.workedMillis())),
+                text(codec, it.detour),
                 codec.groups(
                         it.faults,
                         new Fault("", 0, InstanceFault.FAILING),
@@ -87,6 +98,12 @@ public record CallReport(String application, List<Callee> services, boolean isTr
                                         text(group, fault.host),
                                         group.port(fault.port),
                                         group.constant(fault.kind, InstanceFault.FAILING))));
+    }
+
+    private static long millis(Codec codec, long value) {
+        long millis = codec.varint(value);
+        Codec.check(millis <= Streak.NEVER, DropReason.MALFORMED);
+        return millis;
     }
 
     private static String text(Codec codec, String value) {

@@ -1,30 +1,35 @@
 package io.gossipdiscovery.internal.report;
 
+import static io.gossipdiscovery.internal.report.Sentences.byName;
+import static io.gossipdiscovery.internal.report.Sentences.names;
+
 import static java.lang.String.CASE_INSENSITIVE_ORDER;
 
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.balancer.RecentCalls.Summary;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.report.CallGraph.Edge;
 import io.gossipdiscovery.internal.report.CallGraph.FaultyInstance;
 import io.gossipdiscovery.internal.report.CallGraph.Gap;
 import io.gossipdiscovery.internal.report.CallGraph.Missing;
-import io.gossipdiscovery.internal.report.CallGraph.Outage;
 import io.gossipdiscovery.internal.report.CallReport.Callee;
+import io.gossipdiscovery.internal.report.Route.Report;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.ProblemKind;
 
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,8 +37,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Chooses the members to ask for their {@link CallReport}, and merges the responses into a {@link
- * CallGraph}. A node and the command line do the asking. Not thread-safe.
+ * Chooses the members to ask for their {@link CallReport}, and finds out what the responses say
+ * about the calls. A node or the command line does the asking. Not thread-safe.
  */
 public final class CallSurvey {
 
@@ -43,22 +48,18 @@ public final class CallSurvey {
     /** The size of the sample even if there are more applications, some of which it then lacks. */
     static final int MAX_SAMPLE_SIZE = 256;
 
-    /** The maximum number of names in a sentence. It gives the number of the others. */
-    private static final int MAX_NAMES = 4;
-
+    private final Catalog catalog;
     private final int members;
     private final List<Member> sample;
     private final List<Missing> missing = new ArrayList<>();
 
-    /** The calls by application, service and calling node. */
-    private final Map<String, Map<String, Map<NodeId, Callee>>> calls =
-            new TreeMap<>(CASE_INSENSITIVE_ORDER);
+    private final List<Report> reports = new ArrayList<>();
 
     /** The services that each application offers. */
     private final Map<String, Set<String>> offered = new TreeMap<>(CASE_INSENSITIVE_ORDER);
 
     /** The earliest start of a responding member, by application. */
-    private final Map<String, Instant> starts = new HashMap<>();
+    private final Map<String, Instant> starts = new TreeMap<>(CASE_INSENSITIVE_ORDER);
 
     /**
      * Chooses the sample, in which the applications take turns. Old members come first, because
@@ -67,6 +68,7 @@ public final class CallSurvey {
      * @param all the members of a node, which is the first of them
      */
     public CallSurvey(List<Member> all, Catalog catalog, int sampleSize) {
+        this.catalog = catalog;
         List<Member> running =
                 all.stream()
                         .filter(it -> mayRun(it, catalog))
@@ -140,125 +142,190 @@ public final class CallSurvey {
         member.instances()
                 .forEach(
                         it ->
-                                offered.computeIfAbsent(application, any -> new TreeSet<>())
+                                offered.computeIfAbsent(
+                                                application,
+                                                any -> new TreeSet<>(CASE_INSENSITIVE_ORDER))
                                         .add(it.service()));
         starts.merge(application, member.id().started(), (a, b) -> a.isBefore(b) ? a : b);
-        for (Callee reported : report.services()) {
+        for (Callee it : report.services()) {
             // The changed code of a lane may be the reason why its calls fail, also by gRPC.
-            Callee it =
-                    member.lane().isPresent()
-                            ? new Callee(reported.service(), reported.calls(), false, List.of())
-                            : reported;
-            calls.computeIfAbsent(application, any -> new TreeMap<>(CASE_INSENSITIVE_ORDER))
-                    .computeIfAbsent(it.service(), any -> new LinkedHashMap<>())
-                    .putIfAbsent(member.id(), it);
+            Callee callee = member.lane().isPresent() ? new Callee(it.service(), it.calls()) : it;
+            reports.add(new Report(member, application, callee));
         }
-    }
-
-    public CallGraph toGraph(Instant now) {
-        List<Edge> edges = new ArrayList<>();
-        calls.forEach(
-                (caller, all) ->
-                        all.values().forEach(it -> edges.add(edge(caller, it.values(), now))));
-        Instant since = starts.values().stream().max(Comparator.naturalOrder()).orElse(now);
-        return new CallGraph(
-                now, members, sample.size(), List.copyOf(missing), since, edges, outages(edges));
-    }
-
-    private static Edge edge(String caller, Collection<Callee> ofMembers, Instant now) {
-        Callee sum = ofMembers.stream().reduce(Callee::plus).orElseThrow();
-        return new Edge(
-                caller,
-                sum.service(),
-                ofMembers.size(),
-                (int) ofMembers.stream().filter(Callee::isFailing).count(),
-                sum.calls().calls(),
-                sum.calls().failures(),
-                sum.calls().averageMillis(),
-                now.minusMillis(sum.calls().idleMillis()),
-                sum.faults().stream()
-                        .map(
-                                it ->
-                                        new FaultyInstance(
-                                                it.host(), it.port(), it.kind(), it.kind().text()))
-                        .toList());
     }
 
     /**
-     * Sorts the failing services by the number of applications that they affect. A service affects
-     * its failing callers and all that those affect, so the end of a chain comes before its links.
-     * Ties are broken in the same way by all calls, because a link of a chain may not have failed
-     * yet, or may have recovered first.
+     * Returns the call graph, and the problems that only the calls show. {@link Diagnoser} adds the
+     * other ones.
+     *
+     * @param now when the members were asked
      */
-    private List<Outage> outages(List<Edge> edges) {
-        Map<String, List<Edge>> failing =
-                byService(edges.stream().filter(it -> it.failingMembers() > 0));
-        Map<String, List<Edge>> all = byService(edges.stream());
-        Map<String, Long> callers = new HashMap<>();
-        failing.keySet().forEach(it -> callers.put(it, affected(outage(it, all))));
-        return failing.keySet().stream()
-                .map(service -> outage(service, failing))
-                .sorted(
-                        Comparator.comparingLong(CallSurvey::affected)
-                                .thenComparing(it -> callers.get(it.service()))
-                                .reversed())
-                .toList();
+    public Diagnosis evaluate(Instant now) {
+        Router router = Router.create().inBackground();
+        List<Route> routes = new ArrayList<>();
+        byName(reports.stream(), Report::application)
+                .forEach(
+                        (caller, all) ->
+                                byName(all.stream(), it -> it.callee().service())
+                                        .forEach(
+                                                (service, its) ->
+                                                        routes.add(
+                                                                Route.of(
+                                                                        caller,
+                                                                        service,
+                                                                        its,
+                                                                        router.select(
+                                                                                        catalog,
+                                                                                        service)
+                                                                                .entries()
+                                                                                .isEmpty()))));
+        Outages outages = new Outages(routes, offered, now);
+        List<Edge> edges =
+                routes.stream().map(it -> edge(it, outages.isOwnFault(it), now)).toList();
+        List<Problem> problems = new ArrayList<>(outages.problems());
+        // How callers work around a service matters only if they succeed.
+        byName(routes.stream(), Route::service)
+                .forEach(
+                        (service, all) -> {
+                            if (all.stream().noneMatch(Route::isFailing)) {
+                                detour(service, all)
+                                        .or(() -> avoided(service, edges))
+                                        .ifPresent(problems::add);
+                            }
+                        });
+        unknownCalls().ifPresent(problems::add);
+        Instant since = starts.values().stream().max(Comparator.naturalOrder()).orElse(now);
+        return new Diagnosis(
+                problems,
+                new CallGraph(now, members, sample.size(), List.copyOf(missing), since, edges));
     }
 
-    private static Map<String, List<Edge>> byService(Stream<Edge> edges) {
-        return edges.collect(
-                Collectors.groupingBy(
-                        Edge::service,
-                        () -> new TreeMap<>(CASE_INSENSITIVE_ORDER),
-                        Collectors.toList()));
+    /**
+     * Describes a route. If other callers succeed, its failures say nothing about the instances.
+     */
+    private Edge edge(Route route, boolean isOwnFault, Instant now) {
+        Summary sum = Route.sum(route.all());
+        return new Edge(
+                route.caller(),
+                route.service(),
+                route.all().size(),
+                route.isFailing() ? route.troubled().size() : 0,
+                sum.calls(),
+                sum.failures(),
+                sum.averageMillis(),
+                now.minusMillis(sum.idleMillis()),
+                route.all().stream()
+                        .filter(it -> !isOwnFault || !route.troubled().contains(it))
+                        .flatMap(it -> faults(it.callee(), now))
+                        .distinct()
+                        .toList());
     }
 
-    private static long affected(Outage outage) {
-        return outage.indirectCallers().size()
-                + outage.callers().stream()
-                        .filter(it -> !it.equalsIgnoreCase(outage.service()))
-                        .count();
+    /** A caller that has not called since a process started knows only its predecessor. */
+    private Stream<FaultyInstance> faults(Callee callee, Instant now) {
+        Instant lastCall = now.minusMillis(callee.calls().idleMillis());
+        return callee.faults().stream()
+                .flatMap(
+                        fault ->
+                                catalog.all(callee.service()).stream()
+                                        .filter(
+                                                it ->
+                                                        Target.of(it.instance())
+                                                                .equals(
+                                                                        new Target(
+                                                                                fault.host(),
+                                                                                fault.port())))
+                                        .filter(
+                                                it ->
+                                                        it.isExternal()
+                                                                || it.node()
+                                                                        .started()
+                                                                        .isBefore(lastCall))
+                                        .filter(it -> it.state() == InstanceState.UP)
+                                        .map(
+                                                it ->
+                                                        new FaultyInstance(
+                                                                it.instance().name(),
+                                                                fault.kind())));
     }
 
-    private Outage outage(String service, Map<String, List<Edge>> failing) {
-        List<Edge> direct = failing.getOrDefault(service, List.of());
-        List<String> callers = direct.stream().map(Edge::caller).toList();
-        Set<String> seen = new TreeSet<>(CASE_INSENSITIVE_ORDER);
-        seen.add(service);
-        seen.addAll(callers);
-        List<String> indirect = new ArrayList<>();
-        for (Queue<String> next = new ArrayDeque<>(callers); !next.isEmpty(); ) {
-            for (String called : offered.getOrDefault(next.remove(), Set.of())) {
-                for (Edge it : failing.getOrDefault(called, List.of())) {
-                    if (seen.add(it.caller())) {
-                        indirect.add(it.caller());
-                        next.add(it.caller());
-                    }
-                }
-            }
+    private static Optional<Problem> detour(String service, List<Route> routes) {
+        List<Report> diverted =
+                routes.stream()
+                        .flatMap(it -> it.all().stream())
+                        .filter(it -> !it.callee().detour().isEmpty())
+                        .toList();
+        if (diverted.isEmpty()) {
+            return Optional.empty();
         }
-        String further = indirect.isEmpty() ? "" : ", and further up " + names(indirect);
-        String detail =
-                "This affects "
-                        + names(direct.stream().map(CallSurvey::failingPart).toList())
-                        + further
-                        + ".";
-        return new Outage(service, callers, indirect, detail);
+        String where = names(diverted.stream().map(it -> it.callee().detour()));
+        return Optional.of(
+                new Problem(
+                                where.equals(Callee.FALLBACK)
+                                        ? ProblemKind.FALLBACK
+                                        : ProblemKind.FAILOVER,
+                                service,
+                                false,
+                                "Callers avoid the instances of " + service + ".",
+                                "Calls from "
+                                        + names(diverted.stream().map(Report::application))
+                                        + " go to "
+                                        + where
+                                        + ".")
+                        .about(List.of(service), null));
     }
 
-    private static String failingPart(Edge edge) {
-        return edge.failingMembers() == edge.members()
-                ? edge.caller()
-                : "%s (%s of %s)".formatted(edge.caller(), edge.failingMembers(), edge.members());
-    }
-
-    private static String names(List<String> all) {
-        List<String> parts = new ArrayList<>(all);
-        if (all.size() > MAX_NAMES) {
-            parts.subList(MAX_NAMES - 1, all.size()).clear();
-            parts.add(all.size() - parts.size() + " others");
+    private static Optional<Problem> avoided(String service, List<Edge> edges) {
+        List<Edge> avoiding =
+                edges.stream()
+                        .filter(
+                                it ->
+                                        !it.faults().isEmpty()
+                                                && it.service().equalsIgnoreCase(service))
+                        .toList();
+        if (avoiding.isEmpty()) {
+            return Optional.empty();
         }
-        String last = parts.remove(parts.size() - 1);
-        return parts.isEmpty() ? last : String.join(", ", parts) + " and " + last;
+        List<FaultyInstance> all = avoiding.stream().flatMap(it -> it.faults().stream()).toList();
+        FaultyInstance first = all.get(0);
+        boolean isOne = all.stream().allMatch(it -> it.instance().equals(first.instance()));
+        String who =
+                names(avoiding.stream().map(Edge::caller))
+                        + (avoiding.size() == 1 ? " avoids " : " avoid ");
+        return Optional.of(
+                new Problem(
+                                ProblemKind.INSTANCES_AVOIDED,
+                                isOne ? first.instance() : service,
+                                false,
+                                who + names(all.stream().map(FaultyInstance::instance)) + ".",
+                                (isOne ? "" : "One example is " + first.instance() + ". ")
+                                        + Sentences.of(first.why()))
+                        .about(List.of(service), null));
+    }
+
+    /** Returns a problem if no member of some application has answered. Lanes do not count. */
+    private Optional<Problem> unknownCalls() {
+        Set<String> absent =
+                missing.stream()
+                        .filter(it -> it.gap() != Gap.TRUNCATED)
+                        .map(Missing::member)
+                        .collect(Collectors.toSet());
+        List<String> silent =
+                sample.stream()
+                        .filter(it -> it.lane().isEmpty() && absent.contains(it.name()))
+                        .map(CallSurvey::applicationOf)
+                        .filter(it -> !starts.containsKey(it))
+                        .distinct()
+                        .toList();
+        if (silent.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Problem(
+                        ProblemKind.CALLS_UNKNOWN,
+                        silent.get(0),
+                        false,
+                        "The calls of " + names(silent.stream()) + " are unknown.",
+                        "No member has reported them."));
     }
 }

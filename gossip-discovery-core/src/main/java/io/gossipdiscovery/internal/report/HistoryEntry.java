@@ -19,9 +19,9 @@ import java.util.Collections;
  * @param evidence why the member was suspect or dead; null for other events
  * @param duration length of the outage, pause or other condition that just ended; otherwise null
  * @param detail depends on {@code kind}: the previous application version (RESTARTED), the
- *     reporters and reason (DIED), the reason (EJECTED, OUTLIER), the event name (PUBLISHED) or who
- *     is affected (CALLS_FAILED); otherwise null
- * @param service the service whose calls have failed (CALLS_FAILED); otherwise null
+ *     reporters and reason (DIED), the reason (EJECTED, OUTLIER), the event name (PUBLISHED) or the
+ *     summary of the problem (CALLS_FAILED); otherwise null
+ * @param service the subject of the problem (CALLS_FAILED); otherwise null
  */
 public record HistoryEntry(
         Instant at,

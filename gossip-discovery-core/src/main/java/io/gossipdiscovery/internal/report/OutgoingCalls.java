@@ -1,13 +1,12 @@
 package io.gossipdiscovery.internal.report;
 
-import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.RecentCalls;
 import io.gossipdiscovery.internal.balancer.RecentCalls.Summary;
+import io.gossipdiscovery.internal.balancer.Streak;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
 import io.gossipdiscovery.internal.report.CallReport.Callee;
 import io.gossipdiscovery.internal.report.CallReport.Fault;
-import io.gossipdiscovery.model.ProblemKind;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,11 +15,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Creates the {@link CallReport} of this node from its load balancers. It has no clock, and waits
@@ -29,7 +26,7 @@ import java.util.stream.Collectors;
 public final class OutgoingCalls {
 
     private static final Comparator<Callee> MOST_IMPORTANT_FIRST =
-            Comparator.comparing((Callee it) -> !it.isFailing())
+            Comparator.comparing((Callee it) -> !it.streak().isFailing())
                     .thenComparingLong(it -> it.calls().idleMillis());
 
     private final List<NamedBalancer> balancers;
@@ -82,33 +79,19 @@ public final class OutgoingCalls {
                 : calls.summary(nowNanos).map(Summary::idleMillis).orElse(Long.MAX_VALUE);
     }
 
-    /** Returns the report, in which a service is failing if {@code problems} say so. */
-    public CallReport report(List<Problem> problems, long nowNanos) {
-        Set<String> failing =
-                problems.stream()
-                        .filter(it -> it.kind() == ProblemKind.CALLS_FAIL)
-                        .map(Problem::subject)
-                        .collect(Collectors.toSet());
+    public CallReport report(long nowNanos) {
         List<Callee> all = new ArrayList<>();
         for (NamedBalancer it : balancers) {
-            boolean isFailing = failing.contains(it.service());
             it.balancer()
                     .recentCalls()
                     .summary(nowNanos)
-                    .ifPresent(
-                            calls ->
-                                    all.add(
-                                            new Callee(
-                                                    it.service(),
-                                                    calls,
-                                                    isFailing,
-                                                    faults(it.balancer(), isFailing, nowNanos))));
+                    .ifPresent(calls -> all.add(describe(it, calls, nowNanos)));
         }
         for (Map<String, RecentCalls> others : List.of(closed, lanes.get())) {
             others.forEach(
                     (service, it) ->
                             it.summary(nowNanos)
-                                    .map(calls -> new Callee(service, calls, false, List.of()))
+                                    .map(calls -> new Callee(service, calls))
                                     .ifPresent(all::add));
         }
         Map<String, Callee> byService = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -119,11 +102,20 @@ public final class OutgoingCalls {
         return withinLimits(byService.values().stream().sorted(MOST_IMPORTANT_FIRST).toList());
     }
 
-    /** A balancer learns only from calls, so an idle one may not know that a fault has ended. */
-    private static List<Fault> faults(Balancer<?> balancer, boolean isFailing, long nowNanos) {
-        if (!isFailing && !balancer.recentCalls().isInUse(nowNanos)) {
-            return List.of();
+    private static Callee describe(NamedBalancer named, Summary calls, long nowNanos) {
+        Balancer<?> balancer = named.balancer();
+        Streak streak = balancer.recentCalls().streak(nowNanos);
+        // A balancer learns only from calls, so an idle one may not know that a fault has ended.
+        if (!streak.isFailing() && !balancer.recentCalls().isInUse(nowNanos)) {
+            return new Callee(named.service(), calls, streak, "", List.of());
         }
+        String detour =
+                named.hasFallenBack().getAsBoolean() ? Callee.FALLBACK : balancer.failoverSite();
+        return new Callee(
+                named.service(), calls, streak, detour, faults(balancer, streak.isFailing()));
+    }
+
+    private static List<Fault> faults(Balancer<?> balancer, boolean isFailing) {
         return balancer.faults(isFailing).entrySet().stream()
                 .map(it -> new Fault(it.getKey().host(), it.getKey().port(), it.getValue()))
                 .filter(it -> CallReport.isName(it.host()))
@@ -137,7 +129,7 @@ public final class OutgoingCalls {
         for (Callee it : all.subList(0, Math.min(all.size(), CallReport.MAX_SERVICES))) {
             List<Fault> faults = it.faults().stream().limit(room).toList();
             room -= faults.size();
-            kept.add(new Callee(it.service(), it.calls(), it.isFailing(), faults));
+            kept.add(new Callee(it.service(), it.calls(), it.streak(), it.detour(), faults));
         }
         return new CallReport(application, kept, !kept.equals(all));
     }

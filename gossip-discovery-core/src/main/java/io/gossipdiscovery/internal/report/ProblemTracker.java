@@ -30,9 +30,8 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Computes the list of current problems, which is shown in the log, the cluster page, the health
- * indicator, the metrics and the command line. A running node has a tracker of its own, see {@link
- * Diagnostics#problems}.
+ * Computes a node's own list of problems, which its log, its health indicator and its metrics show,
+ * see {@link Diagnostics#problems}. The {@link Diagnoser} looks at the whole cluster instead.
  *
  * <p>Restarts and rolling updates pass through states that look like a problem for a moment. So a
  * problem is listed only after it has lasted for 10 seconds, and stays listed until it has been
@@ -96,8 +95,8 @@ public final class ProblemTracker {
 
     /**
      * Returns the cluster's current problems, the most severe first. Unlike {@link #update}, this
-     * also reports problems that have only just appeared. It is meant for tools that look only
-     * once, such as the command line.
+     * also reports problems that have only just appeared. It is meant for readers that look only
+     * once.
      */
     public static List<Problem> snapshot(Catalog catalog, List<Member> members) {
         ProblemTracker tracker = new ProblemTracker(List.of());
@@ -167,7 +166,7 @@ public final class ProblemTracker {
             if (it.balancer().recentCalls().isInUse(nowNanos)) {
                 active.add(it.service());
                 if (it.hasFallenBack().getAsBoolean()) {
-                    found.add(fallback(it.service()));
+                    found.add(fallback(catalog, it.service()));
                     fallenBack.add(it.service());
                 }
             }
@@ -223,13 +222,15 @@ public final class ProblemTracker {
                                                 || ServiceName.parse(service).site().isEmpty());
     }
 
-    private static Problem fallback(String service) {
+    private static Problem fallback(Catalog catalog, String service) {
         return new Problem(
                 ProblemKind.FALLBACK,
                 service,
                 true,
                 "Calls to " + service + " go to the fallback address.",
-                "Gossip has no usable instance of it any more. Check its instances, and the gossip port on both sides.");
+                Diagnoser.isHealthy(catalog.all(service))
+                        ? "Calls to the instances that gossip knows have failed. Check their logs."
+                        : "Gossip has no usable instance of it any more. Check its instances, and the gossip port on both sides.");
     }
 
     private static Problem lastResort(String service, boolean isCalled) {

@@ -72,7 +72,8 @@ public sealed interface ReadOnlyRequest<R> {
                         new Terminated(),
                         new Report(),
                         new Selections(Optional.empty()),
-                        new Calls());
+                        new Calls(),
+                        new Diagnose());
         return codec.oneOf(kinds, request, (it, fields) -> it.readOrWrite(fields));
     }
 
@@ -259,6 +260,27 @@ public sealed interface ReadOnlyRequest<R> {
         @Override
         public CallReport anyResponse() {
             return CallReport.EMPTY;
+        }
+    }
+
+    /**
+     * Asks what is wrong in the cluster. The node asks the members for their calls, and its event
+     * loop does not wait for them. The response is empty until they have answered, so the client
+     * repeats the request.
+     */
+    record Diagnose() implements ReadOnlyRequest<Optional<Diagnosis>> {
+        @Override
+        public Optional<Diagnosis> readOrWrite(Codec codec, Optional<Diagnosis> response) {
+            return Optional.ofNullable(
+                    codec.optional(
+                            response.orElse(null),
+                            new Diagnosis(List.of(), null),
+                            it -> it.readOrWrite(codec)));
+        }
+
+        @Override
+        public Optional<Diagnosis> anyResponse() {
+            return Optional.empty();
         }
     }
 }

@@ -3,41 +3,89 @@ package io.gossipdiscovery.internal.report;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * Lets any number of readers share a result that is costly to get. It is fetched only while
- * somebody reads it, and at most once in each {@link #REFRESH}. Thread-safe.
+ * Lets any number of readers share a result for which the members must be asked. It is fetched only
+ * while somebody reads it, one fetch at a time, and at most once in each {@link #REFRESH}.
+ * Thread-safe.
  */
 public final class SharedResult<T> {
+    public static final Duration REFRESH = Duration.ofSeconds(2);
 
-    public static final Duration REFRESH = Duration.ofSeconds(3);
+    /** How long a fetch waits for the members. */
+    public static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
+
+    /** A fetch that takes longer is stuck with its node, so nobody waits for it any more. */
+    public static final Duration TIME_LIMIT = QUERY_TIMEOUT.plusSeconds(1);
 
     /** A reader gets a result of up to this age at once, instead of waiting for the next one. */
-    static final Duration MAX_AGE = Duration.ofSeconds(10);
+    static final Duration MAX_AGE = Duration.ofSeconds(5);
 
-    private record Fetch<T>(CompletableFuture<T> result, long startNanos) {}
+    /** One attempt to get the result. */
+    public record Fetch<T>(CompletableFuture<T> result, long startNanos) {
+
+        /** Returns whether the fetch is still worth waiting for. */
+        public boolean isPending(long nowNanos) {
+            return !result.isDone() && nowNanos - startNanos < TIME_LIMIT.toNanos();
+        }
+
+        /** Returns the result, or null if the fetch has failed or is not complete. */
+        public @Nullable T now() {
+            return result.isDone() && !result.isCompletedExceptionally() ? result.join() : null;
+        }
+
+        /** Waits while the fetch is pending, and then returns the same as {@link #now}. */
+        public @Nullable T await(long nowNanos) {
+            try {
+                return result.get(
+                        TIME_LIMIT.toNanos() - (nowNanos - startNanos), TimeUnit.NANOSECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return null;
+            } catch (ExecutionException | CancellationException | TimeoutException e) {
+                return null;
+            }
+        }
+    }
 
     private final Supplier<CompletableFuture<T>> source;
     private @Nullable Fetch<T> latest;
     private @Nullable Fetch<T> previous;
 
-    /** Creates an instance whose source completes each future, and does not block. */
+    /**
+     * Creates an instance that has no result yet.
+     *
+     * @param source must not block. It throws an {@link IllegalStateException} if the node cannot
+     *     ask now
+     */
     public SharedResult(Supplier<CompletableFuture<T>> source) {
         this.source = source;
     }
 
-    public synchronized CompletableFuture<T> get(long nowNanos) {
+    public synchronized Fetch<T> get(long nowNanos) {
         if (latest == null
                 || latest.result.isDone() && nowNanos - latest.startNanos >= REFRESH.toNanos()) {
             previous = latest;
-            latest = new Fetch<>(source.get(), nowNanos);
+            latest = new Fetch<>(fetch(), nowNanos);
         }
         return !latest.result.isDone()
                         && previous != null
                         && nowNanos - previous.startNanos < MAX_AGE.toNanos()
-                ? previous.result
-                : latest.result;
+                ? previous
+                : latest;
+    }
+
+    private CompletableFuture<T> fetch() {
+        try {
+            return source.get();
+        } catch (IllegalStateException e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 }

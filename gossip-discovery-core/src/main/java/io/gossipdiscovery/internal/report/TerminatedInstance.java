@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.report;
 
+import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -8,6 +9,8 @@ import io.gossipdiscovery.model.NodeId;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A node's record of a service instance that has stopped, crashed or been deregistered. Immutable.
@@ -32,6 +35,38 @@ public record TerminatedInstance(
     public boolean isCrash() {
         return (cause == Cause.DIED || cause == Cause.REPLACED)
                 && instance.status() != InstanceStatus.DRAINING;
+    }
+
+    /**
+     * Returns the instances of a service that have died, and that neither the catalog still has nor
+     * a later process has restarted at their address. They are shown beside the running ones.
+     *
+     * @param ended the terminated instances of the service, oldest first
+     */
+    public static List<TerminatedInstance> dead(
+            List<TerminatedInstance> ended, List<CatalogEntry> listed) {
+        List<TerminatedInstance> dead = new ArrayList<>();
+        for (TerminatedInstance it : ended) {
+            dead.removeIf(
+                    earlier ->
+                            !earlier.node.equals(it.node)
+                                    && earlier.sharesAddress(it.node, it.instance));
+            if (it.cause == Cause.DIED || it.cause == Cause.REPLACED) {
+                dead.add(it);
+            }
+        }
+        dead.removeIf(
+                gone ->
+                        listed.stream()
+                                .anyMatch(it -> gone.sharesAddress(it.node(), it.instance())));
+        return dead;
+    }
+
+    private boolean sharesAddress(NodeId otherNode, Instance other) {
+        return node.address().equals(otherNode.address())
+                || other.port() != 0
+                        && other.port() == instance.port()
+                        && other.host().equals(instance.host());
     }
 
     /** The reason why an instance is no longer registered. Later versions may add causes. */

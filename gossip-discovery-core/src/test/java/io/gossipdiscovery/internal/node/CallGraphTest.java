@@ -8,6 +8,7 @@ import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
 import io.gossipdiscovery.internal.report.CallGraph;
 import io.gossipdiscovery.internal.report.CallGraph.Gap;
 import io.gossipdiscovery.internal.report.CallGraph.Missing;
+import io.gossipdiscovery.internal.report.Diagnosis;
 import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.internal.transport.Await;
 
@@ -38,14 +39,14 @@ class CallGraphTest {
         job.diagnostics().add(new NamedBalancer("stock", balancer));
         Await.until("the caller has the problem", () -> !job.diagnostics().problems().isEmpty());
 
-        CallGraph graph = stock.diagnostics().callGraph().join();
+        Diagnosis found = stock.diagnostics().diagnose();
 
-        assertThat(graph.outages())
-                .map(it -> it.service() + " " + it.callers())
+        assertThat(found.problems())
+                .map(it -> it.subject() + " " + it.affected())
                 .containsExactly("stock [job]");
-        assertThat(graph.missing()).isEmpty();
+        assertThat(found.callGraph().missing()).isEmpty();
         assertThat(stock.diagnostics().problems()).isEmpty();
-        job.diagnostics().callGraph().join();
+        job.diagnostics().diagnose();
         for (RunningNode node : List.of(stock, job)) {
             Await.until("the history has the outage", () -> !outages(node).isEmpty());
             assertThat(outages(node)).containsExactly("stock");
@@ -67,11 +68,11 @@ class CallGraphTest {
         RunningNode old = nodes.start(asking);
         Nodes.awaitAllKnown(asking, hanging, nonsense, old);
         CompletableFuture<byte[]> never = new CompletableFuture<>();
-        hanging.messaging().respond(CallGraphSource.QUERY, query -> never.join());
-        nonsense.messaging().respond(CallGraphSource.QUERY, query -> new byte[] {-1, -1, 7});
-        old.messaging().respond(CallGraphSource.QUERY, query -> null).close();
+        hanging.messaging().respond(DiagnosisSource.QUERY, query -> never.join());
+        nonsense.messaging().respond(DiagnosisSource.QUERY, query -> new byte[] {-1, -1, 7});
+        old.messaging().respond(DiagnosisSource.QUERY, query -> null).close();
 
-        CallGraph graph = asking.diagnostics().callGraph().join();
+        CallGraph graph = asking.diagnostics().diagnose().callGraph();
         never.complete(null);
 
         assertThat(graph.asked()).isEqualTo(4);

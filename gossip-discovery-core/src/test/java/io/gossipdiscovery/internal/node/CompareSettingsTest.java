@@ -15,6 +15,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 
 class CompareSettingsTest {
     private static final String KEY = EncryptionKey.generate();
@@ -37,8 +40,7 @@ class CompareSettingsTest {
         two.diagnostics().addSetting("library", "2");
         three.diagnostics().addSetting("library", "1");
 
-        SettingsComparison settings =
-                one.diagnostics().compareSettings(Duration.ofMinutes(1)).join();
+        SettingsComparison settings = one.diagnostics().compareSettings().orElseThrow();
         assertThat(settings.members()).hasSize(3);
         assertThat(settings.missing()).isEmpty();
         assertThat(settings.differences())
@@ -53,6 +55,41 @@ class CompareSettingsTest {
                 .containsEntry("probe.health-ceiling", "8")
                 .containsEntry("probe.interval", "0.5s");
         assertThat(settings.toString()).doesNotContain(KEY);
+    }
+
+    @Test
+    void manyReadersLeaveRoomForTheQueriesOfTheApplication() throws InterruptedException {
+        RunningNode asking = start();
+        RunningNode slow = start(name(asking));
+        awaitAllKnown(asking, slow);
+        CompletableFuture<byte[]> never = new CompletableFuture<>();
+        CountDownLatch asked = new CountDownLatch(1);
+        slow.messaging()
+                .respond(
+                        ReadOnlyRequestHandler.QUERY,
+                        query -> {
+                            asked.countDown();
+                            return never.join();
+                        });
+        List<Thread> readers =
+                Stream.generate(() -> new Thread(asking.diagnostics()::compareSettings))
+                        .limit(2 * MessageHandlers.MAX_OPEN_QUERIES)
+                        .toList();
+        readers.forEach(Thread::start);
+        asked.await();
+
+        assertThat(
+                        asking.messaging()
+                                .query("own", new byte[0], Duration.ofMinutes(1))
+                                .join()
+                                .missing())
+                .isEmpty();
+        assertThat(asking.diagnostics().compareSettings().orElseThrow().missing())
+                .containsExactly(name(slow));
+        for (Thread it : readers) {
+            it.join();
+        }
+        never.complete(null);
     }
 
     private RunningNode start(String... seeds) {

@@ -107,7 +107,7 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
         this.instances = instances;
         self = id(number);
         history = new History(self, () -> Instant.EPOCH.plusNanos(now), () -> 0, it -> {});
-        problems = new ProblemMonitor(state, history);
+        problems = new ProblemMonitor(state, history, () -> {});
         decoder = new MemberDecoder(self.address(), List.<SwimListener>of(state, history)::forEach);
         swim =
                 new Swim(
@@ -194,7 +194,7 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
                                             .map(Member::id)
                                             .filter(it -> !it.equals(self))
                                             .toList();
-                            var query = new Message.Query(now, CallGraphSource.QUERY, new byte[0]);
+                            var query = new Message.Query(now, DiagnosisSource.QUERY, new byte[0]);
                             handle(
                                     () ->
                                             swim.query(

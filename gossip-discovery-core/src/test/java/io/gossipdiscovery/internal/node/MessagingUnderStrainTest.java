@@ -121,7 +121,7 @@ class MessagingUnderStrainTest {
         one.messaging().publish("test", NOTHING);
 
         Await.until("the event arrives", () -> received.get() == 1);
-        assertThat(one.diagnostics().compareSettings(LONG).join()).isNotNull();
+        assertThat(one.diagnostics().compareSettings()).isPresent();
     }
 
     @Test

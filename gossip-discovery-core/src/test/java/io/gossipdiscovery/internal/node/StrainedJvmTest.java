@@ -208,7 +208,7 @@ class StrainedJvmTest {
             node.joined().get(30, TimeUnit.SECONDS);
             node.register(Nodes.instance("strained", "1"));
             node.awaitVisible(1, LONG).get(30, TimeUnit.SECONDS);
-            node.diagnostics().compareSettings(LONG).get(30, TimeUnit.SECONDS);
+            node.diagnostics().compareSettings().orElseThrow();
             node.drain(LONG).get(30, TimeUnit.SECONDS);
             node.leave(LONG).get(30, TimeUnit.SECONDS);
         }

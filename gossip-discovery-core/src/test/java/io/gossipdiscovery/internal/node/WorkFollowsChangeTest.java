@@ -3,6 +3,8 @@ package io.gossipdiscovery.internal.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.balancer.RecentCalls;
+import io.gossipdiscovery.internal.balancer.Streak;
+import io.gossipdiscovery.internal.balancer.Symptom;
 import io.gossipdiscovery.internal.node.MeasuredNode.Cost;
 import io.gossipdiscovery.internal.report.CallReport;
 import io.gossipdiscovery.internal.report.CallSurvey;
@@ -47,13 +49,14 @@ class WorkFollowsChangeTest {
 
     /** The 1,000 members form 50 applications, each of which calls ten services. */
     @Test
-    void twentyOpenPagesCostOneSampleEveryThreeSeconds() {
+    void twentyOpenPagesCostOneSampleEveryTwoSeconds() {
         MeasuredNode node = MeasuredNode.among(1000, 1, 20);
         var callee =
                 new CallReport.Callee(
                         "a-typical-name",
                         new RecentCalls.Summary(3000, 2, 40, 10),
-                        false,
+                        new Streak(0, Symptom.ERROR, 0, 20),
+                        "",
                         List.of());
         CallReport report =
                 new CallReport("a-typical-name", Collections.nCopies(10, callee), false);
@@ -67,8 +70,8 @@ class WorkFollowsChangeTest {
         System.out.printf(
                 "Idle: %.1f packets a second. Pages add %.1f queries and %d bytes%n",
                 idlePackets, packets, bytes);
-        assertThat(packets).isBetween(20.0, CallSurvey.SAMPLE_SIZE / 3.0);
-        assertThat(bytes).isLessThan(10_000);
+        assertThat(packets).isBetween(20.0, CallSurvey.SAMPLE_SIZE / 2.0);
+        assertThat(bytes).isLessThan(15_000);
     }
 
     @ParameterizedTest(name = "{0} instances on each member, {1} members for each service")

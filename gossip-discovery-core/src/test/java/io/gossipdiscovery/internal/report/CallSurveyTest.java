@@ -3,11 +3,12 @@ package io.gossipdiscovery.internal.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.balancer.RecentCalls.Summary;
+import io.gossipdiscovery.internal.balancer.Streak;
+import io.gossipdiscovery.internal.balancer.Symptom;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.report.CallGraph.Edge;
 import io.gossipdiscovery.internal.report.CallGraph.Gap;
 import io.gossipdiscovery.internal.report.CallGraph.Missing;
-import io.gossipdiscovery.internal.report.CallGraph.Outage;
 import io.gossipdiscovery.internal.report.CallReport.Callee;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -35,30 +36,10 @@ class CallSurveyTest {
 
     private static final Instant NOW = Instant.ofEpochMilli(2_000_000_000_000L);
 
+    private static final Streak FAILING = new Streak(9, Symptom.ERROR, 9_000, 10_000);
+
     private final List<Member> members = new ArrayList<>();
     private final Map<NodeId, List<Callee>> callees = new HashMap<>();
-
-    @Test
-    void theEndOfAChainComesFirst() {
-        fail("gateway", "shop");
-        fail("shop", "orders");
-        fail("orders", "stock");
-
-        assertThat(graph().outages())
-                .map(Outage::service)
-                .containsExactly("stock", "orders", "shop");
-        assertThat(graph().outages().get(0).detail())
-                .isEqualTo("This affects orders, and further up shop and gateway.");
-    }
-
-    @Test
-    void theEndOfAChainComesFirstAlthoughItsMiddleHasRecovered() {
-        fail("gateway", "shop");
-        call("shop", new Callee("orders", new Summary(9, 0, 1, 0), false, List.of()));
-        fail("orders", "stock");
-
-        assertThat(graph().outages()).map(Outage::service).containsExactly("stock", "shop");
-    }
 
     @Test
     void inAnyGraphTheFirstOutageDependsOnNoFailingServiceOutsideItsCycle() {
@@ -78,7 +59,7 @@ class CallSurveyTest {
                 }
             }
 
-            int first = Integer.parseInt(graph().outages().get(0).service().substring(1));
+            int first = Integer.parseInt(evaluate().problems().get(0).subject().substring(1));
 
             assertThat(IntStream.range(0, 7))
                     .as("seed %d", seed)
@@ -88,17 +69,14 @@ class CallSurveyTest {
 
     @Test
     void theMembersOfAnApplicationShareOneEdge() {
-        call("shop", new Callee("stock", new Summary(30, 30, 100, 5_000), true, List.of()));
-        call("shop", new Callee("STOCK", new Summary(10, 0, 20, 1_000), false, List.of()));
-        call("shop", new Callee("stock", new Summary(5, 0, 0, 9_000), false, List.of()));
+        call("shop", new Callee("stock", new Summary(30, 30, 100, 5_000), FAILING, "", List.of()));
+        call("shop", new Callee("STOCK", new Summary(10, 0, 20, 1_000)));
+        call("shop", new Callee("stock", new Summary(5, 0, 0, 9_000)));
 
         assertThat(graph().edges())
                 .containsExactly(
                         new Edge(
                                 "shop", "stock", 3, 1, 45, 30, 80, NOW.minusSeconds(1), List.of()));
-        assertThat(graph().outages())
-                .map(Outage::detail)
-                .containsExactly("This affects shop (1 of 3).");
     }
 
     @ParameterizedTest
@@ -133,7 +111,9 @@ class CallSurveyTest {
                 List.of(orders.instances().get(0), Instance.of("admin", "admin", "10.0.0.2", 81));
         members.set(1, orders.withMetadata(new NodeMetadata(2, new TreeMap<>(), both)));
 
-        assertThat(graph().outages()).map(Outage::service).containsExactly("stock", "admin");
+        assertThat(evaluate().problems())
+                .map(it -> it.subject() + " " + it.affected())
+                .containsExactly("stock [orders, shop]");
     }
 
     @Test
@@ -157,7 +137,7 @@ class CallSurveyTest {
     }
 
     private void fail(String caller, String service) {
-        call(caller, new Callee(service, new Summary(9, 9, 1, 0), true, List.of()));
+        call(caller, new Callee(service, new Summary(9, 9, 1, 0), FAILING, "", List.of()));
     }
 
     /** Adds a member, which has started after all others. */
@@ -181,9 +161,13 @@ class CallSurveyTest {
     }
 
     private CallGraph graph() {
+        return evaluate().callGraph();
+    }
+
+    private Diagnosis evaluate() {
         CallSurvey survey = survey();
         survey.toAsk()
                 .forEach(it -> survey.add(it, new CallReport("", callees.get(it.id()), false)));
-        return survey.toGraph(NOW);
+        return survey.evaluate(NOW);
     }
 }

@@ -8,7 +8,6 @@ import io.gossipdiscovery.internal.balancer.InstanceFault;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.RecentCalls.Summary;
 import io.gossipdiscovery.internal.balancer.Target;
-import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.internal.report.CallReport.Callee;
@@ -35,7 +34,7 @@ class OutgoingCallsTest {
 
     private final List<NamedBalancer> balancers = new ArrayList<>();
     private final OutgoingCalls calls = new OutgoingCalls(balancers);
-    private final ProblemTracker problems = new ProblemTracker(balancers);
+
     private long now;
 
     @Test
@@ -72,7 +71,7 @@ class OutgoingCallsTest {
         }
 
         assertThat(report().services())
-                .map(it -> it.service() + " " + it.isFailing() + " " + it.faults())
+                .map(it -> it.service() + " " + it.streak().isFailing() + " " + it.faults())
                 .containsExactly(
                         "stock true " + List.of(new Fault("a", 80, InstanceFault.FAILING)),
                         "cart false []");
@@ -170,8 +169,7 @@ class OutgoingCallsTest {
     }
 
     private CallReport report() {
-        CallReport report =
-                calls.report(problems.update(CatalogSnapshot.empty(), List.of(), now), now);
+        CallReport report = calls.report(now);
         return REQUEST.decodeResponse(REQUEST.encodeResponse(report)).orElseThrow();
     }
 }

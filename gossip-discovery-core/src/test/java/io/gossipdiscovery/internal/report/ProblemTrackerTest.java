@@ -119,6 +119,19 @@ class ProblemTrackerTest {
     }
 
     @Test
+    void aFallbackAfterErrorsDoesNotBlameGossip() {
+        run(1);
+        balancers.add(new NamedBalancer("orders", balancer, (check, failure) -> true, () -> true));
+
+        call(12, 1, () -> Outcome.SUCCESS);
+
+        assertThat(problems)
+                .map(Problem::detail)
+                .containsExactly(
+                        "Calls to the instances that gossip knows have failed. Check their logs.");
+    }
+
+    @Test
     void callsThatHangUntilTheirClientsGiveUpFail() {
         run(1);
         for (int i = 0; i < 11; i++) {

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Selection;
+import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.InstanceFault;
 import io.gossipdiscovery.internal.balancer.RecentCalls;
+import io.gossipdiscovery.internal.balancer.Streak;
+import io.gossipdiscovery.internal.balancer.Symptom;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
@@ -17,6 +20,7 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.model.ProblemKind;
 
 import org.junit.jupiter.api.Test;
 
@@ -54,7 +58,9 @@ class ReadOnlyRequestTest {
                         new ReadOnlyRequest.Selections(Optional.of("s")),
                         "0503010173",
                         new ReadOnlyRequest.Calls(),
-                        "0600");
+                        "0600",
+                        new ReadOnlyRequest.Diagnose(),
+                        "0700");
 
         requests.forEach(
                 (request, hex) -> {
@@ -97,16 +103,87 @@ class ReadOnlyRequestTest {
         CallReport.Fault fault = new CallReport.Fault("h", 80, InstanceFault.REFUSED);
         CallReport.Callee callee =
                 new CallReport.Callee(
-                        "s", new RecentCalls.Summary(9, 8, 7, 6), true, List.of(fault));
+                        "s",
+                        new RecentCalls.Summary(9, 8, 7, 6),
+                        new Streak(5, Symptom.TIMEOUT, 4, 3),
+                        "w",
+                        List.of(fault));
 
         assertFormat(
                 new ReadOnlyRequest.Calls(),
                 new CallReport("a", List.of(callee), true),
                 more ->
                         "016101"
-                                + group("0173090807060101" + group("0168005003" + more) + more)
+                                + group(
+                                        "017309080706"
+                                                + "05010403"
+                                                + "0177"
+                                                + "01"
+                                                + group("0168005003" + more)
+                                                + more)
                                 + "01"
                                 + more);
+    }
+
+    @Test
+    void aDiagnosisHasItsBytesAndCanGetFields() {
+        Instant time = Instant.ofEpochMilli(7);
+        String timeBytes = "0000000000000007";
+        Problem problem =
+                new Problem(
+                        ProblemKind.FALLBACK,
+                        "s",
+                        true,
+                        "a",
+                        "b",
+                        time,
+                        List.of("s"),
+                        List.of("c"));
+        var fault = new CallGraph.FaultyInstance("i", InstanceFault.REFUSED);
+        CallGraph graph =
+                new CallGraph(
+                        time,
+                        3,
+                        2,
+                        List.of(new CallGraph.Missing("m", "a", CallGraph.Gap.INVALID)),
+                        time,
+                        List.of(new CallGraph.Edge("c", "s", 2, 1, 9, 8, 7, time, List.of(fault))));
+        UnaryOperator<String> problemBytes =
+                more ->
+                        group(
+                                "0846414c4c4241434b"
+                                        + "01730101610162"
+                                        + "01"
+                                        + timeBytes
+                                        + "010173"
+                                        + "010163"
+                                        + more);
+        UnaryOperator<String> edgeBytes =
+                more ->
+                        group(
+                                "016301730201090807"
+                                        + timeBytes
+                                        + "01"
+                                        + group("016903" + more)
+                                        + more);
+
+        assertFormat(
+                new ReadOnlyRequest.Diagnose(),
+                Optional.of(new Diagnosis(List.of(problem), graph)),
+                more ->
+                        "0101"
+                                + problemBytes.apply(more)
+                                + "01"
+                                + group(
+                                        timeBytes
+                                                + "030201"
+                                                + group("016d016102" + more)
+                                                + timeBytes
+                                                + "01"
+                                                + edgeBytes.apply(more)
+                                                + more)
+                                + more);
+        assertFormat(new ReadOnlyRequest.Diagnose(), Optional.empty(), more -> "00" + more);
     }
 
     @Test

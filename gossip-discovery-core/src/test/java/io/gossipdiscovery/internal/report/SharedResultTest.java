@@ -23,20 +23,43 @@ class SharedResultTest {
 
     @Test
     void readersGetTheRecentResultWhileTheNextOneIsFetched() {
-        assertThat(shared.get(0)).isSameAs(shared.get(5 * SECOND)).isNotDone();
+        assertThat(shared.get(0))
+                .isSameAs(shared.get(2 * SECOND))
+                .matches(it -> it.isPending(2 * SECOND));
         fetches.get(0).complete("first");
 
-        assertThat(shared.get(6 * SECOND)).isCompletedWithValue("first");
+        assertThat(shared.get(3 * SECOND).now()).isEqualTo("first");
         assertThat(fetches).hasSize(2);
         fetches.get(1).complete("second");
-        assertThat(shared.get(7 * SECOND)).isCompletedWithValue("second");
+        assertThat(shared.get(4 * SECOND).now()).isEqualTo("second");
         assertThat(fetches).hasSize(2);
     }
 
     @Test
     void anOldResultIsNotPassedOffAsRecent() {
-        shared.get(0).complete("old");
+        shared.get(0).result().complete("old");
 
-        assertThat(shared.get(SharedResult.MAX_AGE.toNanos())).isNotDone();
+        assertThat(shared.get(SharedResult.MAX_AGE.toNanos()).now()).isNull();
+    }
+
+    @Test
+    void nobodyWaitsForAFetchThatIsStuck() {
+        shared.get(0);
+        long late = SharedResult.TIME_LIMIT.toNanos();
+
+        assertThat(shared.get(late).isPending(late)).isFalse();
+        assertThat(shared.get(100 * late).await(100 * late)).isNull();
+        assertThat(fetches).hasSize(1);
+    }
+
+    @Test
+    void aNodeThatCannotAskHasNoResult() {
+        SharedResult<String> closed =
+                new SharedResult<>(
+                        () -> {
+                            throw new IllegalStateException("closed");
+                        });
+
+        assertThat(closed.get(0).await(0)).isNull();
     }
 }

@@ -16,7 +16,6 @@ import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
@@ -125,18 +124,21 @@ public final class GossipLoadBalancerClientConfiguration {
         return new NoCache();
     }
 
-    /** Registers a gauge for the number of callable instances of the load-balanced service. */
+    /** Registers the meters of the load-balanced service. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(MeterBinder.class)
     static class MeterConfiguration {
-        @Bean("gossip.callableInstancesGauge")
+        @Bean("gossip.calledServiceMeters")
         @ConditionalOnBean({GossipMeters.class, MeterRegistry.class, DiscoveryClient.class})
-        Gauge callableInstancesGauge(
+        MeterBinder calledServiceMeters(
                 GossipMeters meters,
                 MeterRegistry registry,
                 DiscoveryClient client,
                 ServiceBalancer balancer) {
-            return meters.bindCalledService(registry, balancer, client);
+            // Spring Boot applies only the binders of the application's own context.
+            MeterBinder binder = meters.ofCalledService(balancer, client);
+            binder.bindTo(registry);
+            return binder;
         }
     }
 

@@ -10,6 +10,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /**
  * Adds the meters of the node to Micrometer.
@@ -23,7 +24,8 @@ import org.springframework.context.annotation.Bean;
 public final class GossipMetricsAutoConfiguration {
     @Bean("gossip.meters")
     @ConditionalOnMissingBean
-    GossipMeters gossipMeters(NodeLifecycle node) {
-        return new GossipMeters(node);
+    GossipMeters gossipMeters(NodeLifecycle node, Environment environment) {
+        return new GossipMeters(
+                node, environment.getProperty("spring.application.name", "application"));
     }
 }

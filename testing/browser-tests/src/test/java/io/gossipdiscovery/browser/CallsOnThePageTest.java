@@ -31,24 +31,25 @@ class CallsOnThePageTest {
         cluster.awaitCallable(10);
         cluster.keepCallingFrom("shop-1", "cart", "cart-2");
         browser.open(cluster.url("/actuator/gossip"));
-        browser.await("h1:not(.alarm)", "cart-2 fails calls. Seen from shop, it gets fewer calls");
+        browser.await("h1:not(.alarm)", "shop avoids cart-2. It gets fewer calls");
         browser.await(".large-tiles [data-show='cart-2']:has([href='#failing'])", "failing");
 
         cluster.keepCallingFrom("shop-1", "orders", ".*");
         cluster.keepCallingFrom("shop-2", "orders", ".*");
         cluster.keepCallingFrom("orders-1", "stock", ".*");
         cluster.keepCallingFrom("orders-1", "cart", "");
-        browser.await("h1.alarm", "Calls to stock fail. This affects orders, and further up shop.");
-        browser.await("main:not(:has(#problems)) .counts", "5 failing");
-        browser.await(".last-hour", "stock failed the calls to it. This affects orders");
-
+        browser.await(
+                "h1.alarm",
+                "Calls to stock fail. This affects orders, whose calls timed out. Further up, calls from shop fail too.");
+        browser.await(".counts", "5 failing");
+        assertThat(browser.text("main")).containsOnlyOnce("Calls to stock");
         browser.click("h1 [data-service='stock']");
         browser.await(".callers .fails", "100 % failed");
         browser.await(".callees", "No call through the starter since");
         browser.click(".callers [data-service='orders']");
         browser.await(".callers [data-service='shop']", "from 2 instances");
         browser.await(".callees li:not(.fails)", "none failed");
-        browser.await("aside", "Look at stock first");
+        browser.await("aside", "Calls to stock fail.");
         assertThat(browser.accessibilityProblems()).isEmpty();
         save("desktop", "body", ".last-hour");
 

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.InstanceStatus;
 
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
 
 /** The cluster page in a browser, while members come and go. */
 @RequiresChromium
@@ -68,8 +71,8 @@ class ClusterPageTest {
                 list + "[data-show='stock-3']",
                 "calls failed or were declined; on the others, 0 of");
         browser.await(".large-tiles [data-show='stock-1']", "0 failed");
-        browser.await("h1", "stock-3 has been failing calls since");
-        browser.await("h1", "This application prefers the other 3 instances of stock.");
+        browser.await("h1", "gateway avoids stock-3.");
+
         browser.await(".last-hour", "got fewer calls from this application");
         browser.click("h1 button");
         browser.await("aside", "The log of stock-3");
@@ -90,8 +93,16 @@ class ClusterPageTest {
 
         cluster.addFact("stock-1", "library", "1");
         cluster.addFact("stock-2", "library", "2");
-        browser.click("[data-settings]");
-        browser.await(".differences", "library");
+        // The node shares one comparison for some seconds.
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(
+                        () -> {
+                            String shown = browser.text("#compare + div");
+                            browser.click("[data-settings]");
+                            return shown.contains("library");
+                        });
         assertPageIsClean();
     }
 

@@ -36,7 +36,7 @@ class DemonstrationTest {
         System.out.printf(
                 "%6d ms from the kill until the page shows the reason%n", time.toMillis());
 
-        browser.await("h1", "orders-3 died");
+        browser.await("h1", "orders-3 has crashed");
         browser.await("h1", "Calls go to the other 2 instances of orders.");
         assertThat(browser.consoleMessages()).isEmpty();
 

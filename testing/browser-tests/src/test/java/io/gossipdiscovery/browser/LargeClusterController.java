@@ -74,6 +74,7 @@ class LargeClusterController {
                 real.counters(),
                 real.calls(),
                 null,
+                real.diagnosis(),
                 real.callGraph());
     }
 
@@ -86,9 +87,9 @@ class LargeClusterController {
     }
 
     /** Explains {@code stock-1} instead of its copy. */
-    @GetMapping("/{member}")
+    @GetMapping("/members/{member}")
     @Nullable Object explain(@PathVariable String member) {
-        return endpoint.explain("stock-1");
+        return endpoint.explain("members", "stock-1");
     }
 
     private static MemberDescriptor copy(

@@ -51,7 +51,7 @@ class PicturesTest {
         save("rollout", "body", ".services");
 
         cluster.kill("stock-5");
-        browser.await("h1", "stock-5 died");
+        browser.await("h1", "stock-5 has crashed");
         cluster.awaitAgreement();
         browser.await(".counts", "agree");
         save("cluster", "body", "#not-called + .rows");
@@ -75,7 +75,7 @@ class PicturesTest {
         cluster.kill("stock-2");
         browser.await(".counts", "2 dead");
         List.of("order", "payments", "stock").forEach(cluster::failToCall);
-        browser.await("h1", "payments and stock have no healthy instance.");
+        browser.await("#problems + ul li:nth-child(2)", "Did you mean orders?");
         cluster.awaitAgreement();
         browser.await(".counts", "agree");
         save("outage", "body", "#not-called + .rows");
@@ -88,7 +88,7 @@ class PicturesTest {
         cluster.keepCalling("stock", "stock-3");
         browser.open(cluster.url("/actuator/gossip"));
 
-        browser.await("h1", "stock-3 has been failing calls");
+        browser.await("h1", "gateway avoids stock-3");
         cluster.awaitAgreement();
         browser.await(".counts", "agree");
         save("outlier", "body", "#called-less + .rows");
@@ -108,7 +108,7 @@ class PicturesTest {
         cluster.keepCallingFrom("reports-1", "orders", "");
         cluster.awaitAgreement();
         browser.open(cluster.url("/actuator/gossip?service=orders"));
-        browser.await("h1", "Calls to stock fail. This affects orders, and further up shop.");
+        browser.await("h1", "Further up, calls from shop fail too.");
         browser.await(".counts", "6 failing");
         save("callers", "body", ".services");
     }

@@ -45,7 +45,7 @@ class ProblemsOnThePageTest {
         browser.open(cluster.url("/actuator/gossip"));
         browser.await("main:not(:has(#problems))", "All 6 services are up.");
         cluster.leave("reports-1");
-        browser.await(CALM, "reports has had no instance since");
+        browser.await(CALM, "reports has no instance (since");
 
         cluster.announce(
                 "edge-1", ProblemKind.BRIDGE_OPEN, "It asks for no token on its port for eureka.");
@@ -71,14 +71,13 @@ class ProblemsOnThePageTest {
         cluster.kill("agent-1");
         browser.await(LIST, "No instance of billing is confirmed to be running.");
         save("last-resort");
-        awaitHeadline(ALARM, "Most calls to stock fail.", "calls");
+        awaitHeadline(ALARM, "Calls to stock fail.", "calls");
 
-        browser.await(LIST + " li:first-child", "affects calls now");
+        assertThat(browser.text(LIST)).doesNotContain("Calls to stock");
         browser.await(LIST + " li:last-child", "is open to everybody");
         assertThat(browser.accessibilityProblems()).isEmpty();
         browser.search("stock");
-        browser.await(
-                "main:not(:has(" + LIST + " li:nth-child(3))) " + ALARM, "Most calls to stock");
+        browser.await("main:not(:has(" + LIST + " li:nth-child(3))) " + ALARM, "Calls to stock");
         assertThat(browser.consoleMessages()).isEmpty();
     }
 
@@ -88,6 +87,7 @@ class ProblemsOnThePageTest {
     }
 
     private void save(String name) throws IOException {
-        Files.write(Path.of("target", "problem-" + name + ".png"), browser.picture("body", LIST));
+        Files.write(
+                Path.of("target", "problem-" + name + ".png"), browser.picture("body", ".counts"));
     }
 }

@@ -36,7 +36,7 @@ class ServicesOnThePageTest {
         browser.await(CALM, "All 4 services are up.");
 
         cluster.kill("customers-2");
-        browser.await(CALM, "customers-2 died");
+        browser.await(CALM, "customers-2 has crashed");
         browser.click("h1 button");
         browser.await("aside", "How it was detected");
         browser.click("[data-close]");
@@ -47,20 +47,21 @@ class ServicesOnThePageTest {
         cluster.leave("visits-1");
         browser.await("#not-called + ul", "Its last instance, visits-1, stopped");
         cluster.failToCall("visits");
-        browser.await(ALARM, "visits has had no instance since");
+        browser.await(ALARM, "visits has no instance (since");
 
         cluster.kill("vets-1");
         browser.await(".large-tiles [data-show='vets-1']", "dead since");
         cluster.startInPlaceOf("vets-1", "admin", "1.0.0");
         browser.await(".large-tiles", "admin-1");
         cluster.failToCall("vets");
-        browser.await(ALARM, "vets and visits have no healthy instance.");
+        browser.await(ALARM, "vets has no instance (since");
+        browser.await("#problems + ul", "visits has no instance");
         assertThat(browser.accessibilityProblems()).isEmpty();
         browser.click(".large-tiles [data-show='vets-1'] small");
         browser.await("aside", "Declared dead");
 
         browser.search("visits");
-        browser.await(ALARM, "visits has had no instance since");
+        browser.await(ALARM, "visits has no instance (since");
         assertThat(browser.consoleMessages()).isEmpty();
     }
 
@@ -103,6 +104,6 @@ class ServicesOnThePageTest {
         browser.await("main:not(:has(#try-it)) .counts", "2 up");
 
         cluster.announce("stock-1", InstanceStatus.OUT_OF_SERVICE);
-        browser.await(ALARM, "stock has had no healthy instance");
+        browser.await(ALARM, "stock has no healthy instance");
     }
 }

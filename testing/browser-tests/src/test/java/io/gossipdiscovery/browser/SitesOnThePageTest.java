@@ -50,7 +50,7 @@ class SitesOnThePageTest {
         cluster.kill("orders-2");
         cluster.kill("orders-3");
         cluster.leave("orders-1");
-        browser.await("h1:not(.alarm)", "orders fails over to west.");
+        browser.await("h1:not(.alarm)", "orders fails over to west");
         browser.await(".large-tiles", "None here, all calls go to west");
         assertThat(browser.accessibilityProblems()).isEmpty();
 
@@ -58,7 +58,7 @@ class SitesOnThePageTest {
         browser.await("h1", "Found 1 imported service.");
         browser.search("orders");
         cluster.kill("edge-1");
-        browser.await("h1.alarm", "all calls go to west as a last resort");
+        browser.await("h1.alarm", "Those in west are only a last resort.");
         browser.await(".sites", "no link node of east replies");
 
         cluster.failToCall("stock--west");

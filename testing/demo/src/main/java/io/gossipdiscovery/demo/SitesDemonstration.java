@@ -250,7 +250,8 @@ public final class SitesDemonstration {
 
     /** Returns the number of a service's instances that run and get calls, without failover. */
     private long count(String service) {
-        String json = get("/actuator/gossip/" + service).orElse("").split("\"remote\":")[0];
+        String json =
+                get("/actuator/gossip/services/" + service).orElse("").split("\"remote\":")[0];
         return Pattern.compile("\"callable\":true").matcher(json).results().count();
     }
 

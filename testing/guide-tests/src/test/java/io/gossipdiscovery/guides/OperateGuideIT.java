@@ -20,13 +20,13 @@ class OperateGuideIT extends GuideWalkthrough {
         machine.startApplication("orders", Set.of(STARTER), text("exposure"));
         machine.start("gossip agent --dns 8600");
 
-        machine.check(page.block("gossip/orders"));
+        machine.check(page.block("gossip/services/orders"));
         machine.check(page.block("health/gossip"));
         machine.check(page.block("calls=true"));
 
         machine.run(page.block("OUT_OF_SERVICE"));
-        machine.awaitOutput(text("gossip/orders"), "NOT_CALLABLE");
+        machine.awaitOutput(text("gossip/services/orders"), "NOT_CALLABLE");
         machine.run(page.block("CANCEL_OVERRIDE"));
-        machine.check(page.block("gossip/orders"));
+        machine.check(page.block("gossip/services/orders"));
     }
 }

@@ -24,7 +24,7 @@ class StartGuideIT extends GuideWalkthrough {
 
         List<Server> servers = text("java -jar").lines().map(laptop::start).toList();
         laptop.awaitOutput(
-                "curl -fsS localhost:8080/actuator/gossip/orders | jq -c '[.instances[].state]'",
+                "curl -fsS localhost:8080/actuator/gossip/services/orders | jq -c '[.instances[].state]'",
                 "[\"UP\",\"UP\"]");
         laptop.run(page.block("curl"));
 

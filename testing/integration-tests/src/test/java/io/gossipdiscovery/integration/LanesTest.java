@@ -317,8 +317,8 @@ class LanesTest {
                 shop.getBean(NodeLifecycle.class)
                         .discovery()
                         .diagnostics()
+                        .diagnose()
                         .callGraph()
-                        .join()
                         .edges();
         return edges.stream().map(it -> it.caller() + " " + it.service()).toList();
     }

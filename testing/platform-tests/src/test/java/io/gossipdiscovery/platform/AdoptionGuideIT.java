@@ -49,7 +49,7 @@ class AdoptionGuideIT {
 
         String checkout = setVariable(namespace, "UPSTREAM_BALANCED=true");
         traffic.awaitServedBy(stock);
-        assertThat(namespace.get(checkout, "/actuator/gossip/stock"))
+        assertThat(namespace.get(checkout, "/actuator/gossip/services/stock"))
                 .as("the statistics of the load balancer")
                 .contains("\"calls\":[{");
 

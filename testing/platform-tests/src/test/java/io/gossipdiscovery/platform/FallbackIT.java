@@ -35,7 +35,7 @@ class FallbackIT {
                 .until(
                         () ->
                                 namespace
-                                        .get(storefront, "/actuator/gossip/orders")
+                                        .get(storefront, "/actuator/gossip/services/orders")
                                         .contains("\"state\":\"DOWN\""));
 
         rollOutWhileTheCallerIsBlocked(shop, traffic);

@@ -116,7 +116,7 @@ final class Namespace implements AutoCloseable {
     /** Returns the state in which a pod's endpoint shows a service, such as CALLABLE. */
     String stateOf(String service, String pod) {
         return JsonMapper.shared()
-                .readTree(get(pod, "/actuator/gossip/" + service))
+                .readTree(get(pod, "/actuator/gossip/services/" + service))
                 .required("state")
                 .asString();
     }

@@ -170,7 +170,18 @@ final class NodeOutput implements Outbox, MemberListener {
     }
 
     @Override
+    public void isolationChanged(boolean isIsolated) {
+        listeners.forEach(it -> it.isolationChanged(isIsolated));
+    }
+
+    @Override
+    public void viewsCompared(NodeId peer, boolean areEqual) {
+        listeners.forEach(it -> it.viewsCompared(peer, areEqual));
+    }
+
+    @Override
     public void probeEnded(ProbeResult report) {
+        listeners.forEach(it -> it.probeEnded(report));
         if (!report.isAnswered()) {
             failedProbes.add(report.target());
             note("probe failed", report.target());
@@ -180,11 +191,13 @@ final class NodeOutput implements Outbox, MemberListener {
     @Override
     public void memberSuspected(Rumor.Suspect suspicion, int reporters, long remainingNanos) {
         reasons.add(Reason.of(suspicion));
+        listeners.forEach(it -> it.memberSuspected(suspicion, reporters, remainingNanos));
     }
 
     @Override
     public void memberDeclaredDead(Rumor.Dead dead, boolean isOurDecision) {
         reasons.add(Reason.of(dead));
+        listeners.forEach(it -> it.memberDeclaredDead(dead, isOurDecision));
         if (isOurDecision) {
             note("declares dead", dead);
             world.invariants().checkDecision(node, dead, failedProbes.contains(dead.about()));

@@ -97,7 +97,14 @@ public final class SimCluster {
 
     /** Starts a process that serves these instances. */
     public void start(int node, List<Instance> instances) {
-        command(() -> world.node(node).start(0, instances));
+        start(node, 0, instances);
+    }
+
+    /**
+     * Starts a process that serves these instances. If the generation is 0, it gets the next one.
+     */
+    public void start(int node, long generation, List<Instance> instances) {
+        command(() -> world.node(node).start(generation, instances));
     }
 
     /**
@@ -105,7 +112,7 @@ public final class SimCluster {
      * No generation can be used twice.
      */
     public void start(int node, long generation) {
-        command(() -> world.node(node).start(generation, world.setup().instancesOf(node)));
+        start(node, generation, world.setup().instancesOf(node));
     }
 
     /** Starts all nodes at once. */

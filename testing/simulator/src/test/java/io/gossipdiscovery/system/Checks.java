@@ -16,10 +16,10 @@ import io.gossipdiscovery.system.Faults.Scope;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -120,17 +120,17 @@ final class Checks {
     }
 
     void run() {
-        Map<SimCaller, List<Problem>> responding = new LinkedHashMap<>();
+        List<SimCaller> responding = new ArrayList<>();
         for (SimCaller caller : home.callers) {
             if (caller.process.isServing() && !caller.process.joinStatus().isJoining()) {
                 List<Problem> problems = caller.problems();
                 caller.services().forEach(it -> call(caller, it, problems));
                 checkReports(caller, problems);
-                responding.put(caller, problems);
+                responding.add(caller);
             }
         }
         if (world.now().toSeconds() % 10 == 0) {
-            responding.keySet().forEach(it -> ReportedCalls.check(world, it.process, responding));
+            responding.forEach(it -> ReportedCalls.check(world, it.process, responding));
         }
         servingBridges().forEach(this::checkListing);
         checkHalfNetwork();

@@ -10,6 +10,7 @@ import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.internal.node.CatalogDriver;
 import io.gossipdiscovery.internal.node.JoinTracker;
+import io.gossipdiscovery.internal.report.history.History;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
@@ -64,6 +65,7 @@ final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, Ca
     private boolean isRunScheduled;
     private Subscription nextAdvance = () -> {};
     private boolean isAnnouncing;
+    private @Nullable History history;
 
     NodeProcess(World world, int index, List<Instance> instances, int[] firstSeeds) {
         this.world = world;
@@ -71,7 +73,10 @@ final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, Ca
         this.firstSeeds = firstSeeds;
         node = world.cluster.node(index);
         host = node.address().host();
-        world.cluster.start(index, instances);
+        world.cluster.start(
+                index,
+                world.hasStartTimes ? NodeId.of(node.address(), now(), 0).generation() : 0,
+                instances);
         node.listen(driver);
         node.listen(new RunAfterChanges());
         driver.run(nanoTime());
@@ -107,6 +112,14 @@ final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, Ca
 
     void watch(Runnable watcher) {
         watchers.add(watcher);
+    }
+
+    /** Makes the process keep a history. Call it right after the start. */
+    History keepHistory() {
+        History kept = new History(self(), this::now, () -> 0, event -> {});
+        node.listen(kept);
+        history = kept;
+        return kept;
     }
 
     void every(long millis, Runnable task) {
@@ -217,6 +230,9 @@ final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, Ca
     @Override
     public void published(CatalogSnapshot before, CatalogSnapshot after) {
         if (before != after) {
+            if (history != null) {
+                history.catalogChanged(before, after);
+            }
             announceIf(registered.dropOutdated(after, self()));
             watchers.forEach(Runnable::run);
         }

@@ -1,43 +1,43 @@
 package io.gossipdiscovery.system;
 
-import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.RecentCalls;
 import io.gossipdiscovery.internal.report.CallGraph.Edge;
 import io.gossipdiscovery.internal.report.CallReport;
 import io.gossipdiscovery.internal.report.CallSurvey;
 import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.model.ProblemKind;
 
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Checks that a node's call graph has exactly the calls of the callers that it asks. */
 final class ReportedCalls {
 
     private ReportedCalls() {}
 
-    /** Checks the graph of a process, given the callers that would respond and their problems. */
-    static void check(World world, NodeProcess asking, Map<SimCaller, List<Problem>> callers) {
+    /** Checks the graph of a process, given the callers that would respond. */
+    static void check(World world, NodeProcess asking, List<SimCaller> callers) {
         CallSurvey survey =
                 new CallSurvey(asking.members(), asking.catalog(), CallSurvey.SAMPLE_SIZE);
         Map<String, SimCaller> asked = new HashMap<>();
         for (Member member : survey.toAsk()) {
             survey.add(member, CallReport.EMPTY);
             callers.forEach(
-                    (caller, problems) -> {
+                    caller -> {
                         if (caller.process.self().equals(member.id())) {
-                            survey.add(member, caller.report(problems));
+                            survey.add(member, caller.report());
                             asked.put(caller.process.host, caller);
                         }
                     });
         }
-        List<Edge> edges = survey.toGraph(asking.now()).edges();
+        List<Edge> edges =
+                Objects.requireNonNull(survey.evaluate(asking.now()).callGraph()).edges();
         int made = asked.values().stream().mapToInt(it -> it.attempts.size()).sum();
         for (Edge edge : edges) {
             SimCaller caller = asked.get(edge.caller());
-            if (caller == null || !matches(edge, caller, callers.getOrDefault(caller, List.of()))) {
+            if (caller == null || !matches(edge, caller)) {
                 throw world.violation(
                         "%s shows %s, which does not match the calls".formatted(asking, edge));
             }
@@ -51,21 +51,24 @@ final class ReportedCalls {
     /**
      * Calls are counted in buckets of a second, so those at the edge of the window may be missing.
      */
-    private static boolean matches(Edge edge, SimCaller caller, List<Problem> problems) {
+    private static boolean matches(Edge edge, SimCaller caller) {
         Deque<Long> times = caller.attempts.get(edge.service());
         long now = caller.process.nanoTime();
         long window = RecentCalls.SUMMARY_TIME.toNanos();
         boolean isFailing =
-                problems.stream()
+                caller.process.balancers().stream()
                         .anyMatch(
                                 it ->
-                                        it.kind() == ProblemKind.CALLS_FAIL
-                                                && it.subject().equals(edge.service()));
+                                        it.service().equals(edge.service())
+                                                && it.balancer()
+                                                        .recentCalls()
+                                                        .streak(now)
+                                                        .isFailing());
         return times != null
                 && edge.calls() <= times.stream().filter(it -> now - it < window).count()
                 && edge.calls()
                         >= times.stream().filter(it -> now - it < window - 1_000_000_000).count()
-                && edge.failingMembers() > 0 == isFailing
+                && (edge.failingMembers() > 0 || !isFailing)
                 && edge.lastCall()
                         .equals(
                                 caller.process

@@ -56,12 +56,11 @@ final class SimCaller {
     }
 
     /** Returns the report of this caller, after it has passed through its bytes. */
-    CallReport report(List<Problem> problems) {
+    CallReport report() {
         ReadOnlyRequest.Calls request = new ReadOnlyRequest.Calls();
         OutgoingCalls calls = new OutgoingCalls(process.balancers());
         calls.setApplication(process.host);
-        return request.decodeResponse(
-                        request.encodeResponse(calls.report(problems, process.nanoTime())))
+        return request.decodeResponse(request.encodeResponse(calls.report(process.nanoTime())))
                 .orElseThrow();
     }
 

@@ -27,8 +27,8 @@ final class World {
     /** The time for a connection within the firewalls. */
     static final Duration ROUND_TRIP = Duration.ofMillis(2);
 
-    /** The number of lines of the story that a failure shows. */
-    private static final int STORY_LINES = 40;
+    /** The number of lines of the story that a failure shows. {@code -Dsim.story} sets it. */
+    private static final int STORY_LINES = Integer.getInteger("sim.story", 40);
 
     final long seed;
     final SplittableRandom random;
@@ -47,6 +47,9 @@ final class World {
 
     /** The number of faults that keep DNS from answering. */
     int dnsFaults;
+
+    /** Whether the id of a node tells its start time, as that of a real node does. */
+    boolean hasStartTimes;
 
     private final Deque<String> story = new ArrayDeque<>();
 

@@ -3,16 +3,22 @@ package io.gossipdiscovery.cli.internal;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.report.Diagnosis;
 import io.gossipdiscovery.internal.report.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.SharedResult;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.MemberStatus;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +39,12 @@ public final class ClusterClient {
     /** Maximum number of nodes that are asked at the same time. */
     private static final int THREADS = 32;
 
+    /** The pause before a node is asked again whether the members have answered it. */
+    private static final long POLL_MILLIS = 100;
+
+    /** How long the client waits for a diagnosis. A node gives up on its members much sooner. */
+    private static final Duration DIAGNOSIS_TIMEOUT = SharedResult.TIME_LIMIT.multipliedBy(3);
+
     private final NodeConfig config;
     private final NodeClient reader;
     private final SeedSource seeds;
@@ -42,6 +54,9 @@ public final class ClusterClient {
      * that it listed.
      */
     private final Set<Address> known = new LinkedHashSet<>();
+
+    /** The nodes that {@link #askWitness} does not wait for a second time. */
+    private final Set<Address> silent = new HashSet<>();
 
     /**
      * Creates a client without contacting any node.
@@ -121,8 +136,58 @@ public final class ClusterClient {
         } catch (NodeClient.VersionConflictException | NodeClient.WrongNodeException e) {
             throw new NoAnswerException(e.getMessage() + ".", e);
         } catch (IOException e) {
-            throw new NoAnswerException("No node answers at " + node + ": " + explain(e), e);
+            throw noAnswer(node, e);
         }
+    }
+
+    /**
+     * Asks the node that has run longest, because a node knows only the instances that stopped
+     * while it was running. Through a forwarded port, or if that node does not answer, it asks the
+     * node of the view instead.
+     */
+    public <A> A askWitness(ClusterView view, ReadOnlyRequest<A> request) throws NoAnswerException {
+        boolean isForwarded = !view.members().get(0).id().address().equals(view.node());
+        Optional<Address> oldest =
+                view.members().stream()
+                        .filter(
+                                it ->
+                                        !isForwarded
+                                                && it.status() == MemberStatus.ALIVE
+                                                && it.lane().isEmpty())
+                        .min(Comparator.comparingLong(it -> it.id().generation()))
+                        .map(it -> it.id().address())
+                        .filter(it -> !silent.contains(it));
+        if (oldest.isPresent()) {
+            try {
+                return reader.request(oldest.get(), request);
+            } catch (IOException e) {
+                silent.add(oldest.get());
+            }
+        }
+        try {
+            return reader.requestFromSeed(view.node(), request);
+        } catch (IOException e) {
+            throw noAnswer(view.node(), e);
+        }
+    }
+
+    /** Asks one node what is wrong, and waits while that node asks the others. */
+    Diagnosis diagnose(ClusterView view) throws NoAnswerException, InterruptedException {
+        long deadline = System.nanoTime() + DIAGNOSIS_TIMEOUT.toNanos();
+        while (System.nanoTime() - deadline < 0) {
+            Optional<Diagnosis> answer = askWitness(view, new ReadOnlyRequest.Diagnose());
+            if (answer.isPresent()) {
+                return answer.get();
+            }
+            Thread.sleep(POLL_MILLIS);
+        }
+        throw new NoAnswerException(
+                "No node has finished asking the others. To ask another node, use --seed.", null);
+    }
+
+    private static NoAnswerException noAnswer(Address node, IOException failure) {
+        return new NoAnswerException(
+                "No node answers at " + node + ": " + explain(failure), failure);
     }
 
     /** Asks several nodes at the same time. Leaves out those that do not answer. */

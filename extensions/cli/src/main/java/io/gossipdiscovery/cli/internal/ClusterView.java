@@ -2,7 +2,6 @@ package io.gossipdiscovery.cli.internal;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.Problem;
@@ -34,8 +33,7 @@ import java.util.function.Predicate;
 public record ClusterView(Address node, List<Member> members, Catalog catalog) {
 
     /**
-     * Returns the problems of the given kinds that can be derived from the members and the catalog.
-     * Problems that only show in an application's calls are not included.
+     * Returns the problems of the given kinds that the members and the catalog show by themselves.
      */
     public List<Problem> problems(Predicate<ProblemKind> kinds) {
         return ProblemTracker.snapshot(catalog, members).stream()
@@ -48,31 +46,6 @@ public record ClusterView(Address node, List<Member> members, Catalog catalog) {
         return selection.entries().stream()
                 .filter(it -> !selection.isLastResort() || !it.state().mayHaveStopped())
                 .toList();
-    }
-
-    /** Returns whether a selection has an instance that replies, without failing over. */
-    public static boolean isCalledHere(Selection selection) {
-        return selection.failover().isEmpty() && !replying(selection).isEmpty();
-    }
-
-    /** Returns whether the service has instances, and none of them replies. */
-    private static boolean isSilent(Catalog catalog, String service) {
-        List<CatalogEntry> all = catalog.all(service);
-        return !all.isEmpty() && all.stream().allMatch(it -> it.state().mayHaveStopped());
-    }
-
-    /**
-     * Returns whether the service has no working instance. An instance without a port counts as
-     * working, but instances in other sites that only take failover calls do not.
-     */
-    public static boolean isDown(Catalog catalog, String service) {
-        Selection selection = catalog.select(service);
-        return !isCalledHere(selection)
-                && selection.leftOut().entrySet().stream()
-                        .noneMatch(
-                                it ->
-                                        it.getValue() == InstanceState.NO_PORT
-                                                && !it.getKey().state().mayHaveStopped());
     }
 
     /**
@@ -192,15 +165,6 @@ public record ClusterView(Address node, List<Member> members, Catalog catalog) {
             }
         }
         return facts;
-    }
-
-    /** Returns the output line for a service that is down, such as "orders: 0 up". */
-    public static String downText(Catalog catalog, String service) {
-        String here = catalog.remote(service).isEmpty() ? "" : " here";
-        return service
-                + ": 0 up"
-                + here
-                + (isSilent(catalog, service) ? ", no instance replies" : "");
     }
 
     public static String address(Instance instance) {

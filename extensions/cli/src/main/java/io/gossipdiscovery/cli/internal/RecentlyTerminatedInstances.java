@@ -5,95 +5,28 @@ import io.gossipdiscovery.internal.report.MemberDetails;
 import io.gossipdiscovery.internal.report.ReadOnlyRequest;
 import io.gossipdiscovery.internal.report.TerminatedInstance;
 import io.gossipdiscovery.internal.report.TerminatedInstance.Cause;
-import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
  * The instances that stopped, crashed or were deregistered in the last hour.
  *
- * @param instances the instances, most recent first
+ * @param instances the instances, oldest first
  */
 public record RecentlyTerminatedInstances(List<TerminatedInstance> instances) {
-    /**
-     * The number of nodes to ask for recently stopped instances. The longest-running nodes are
-     * chosen, because a node knows only about instances that stopped while it was running.
-     */
-    private static final int WITNESSES = 3;
-
-    /**
-     * Collects the recently stopped instances from the longest-running nodes and from the node that
-     * supplied {@code view}.
-     */
     public static RecentlyTerminatedInstances of(ClusterClient cluster, ClusterView view)
-            throws InterruptedException {
-        Set<Address> witnesses = new LinkedHashSet<>();
-        view.members().stream()
-                .filter(member -> member.status().isLive())
-                .sorted(
-                        Comparator.comparing((Member it) -> it.status() != MemberStatus.ALIVE)
-                                .thenComparingLong(it -> it.id().generation()))
-                .limit(WITNESSES)
-                .forEach(member -> witnesses.add(member.id().address()));
-        witnesses.add(view.node());
-        Map<Address, List<TerminatedInstance>> answers =
-                cluster.ask(
-                        witnesses,
-                        (reader, node) -> reader.request(node, new ReadOnlyRequest.Terminated()));
-
-        Set<String> running = new HashSet<>();
-        view.members().stream()
-                .filter(member -> member.status().isLive())
-                .forEach(member -> member.instances().forEach(it -> running.add(identity(it))));
-        Map<String, TerminatedInstance> merged = new HashMap<>();
-        for (Address witness : witnesses) {
-            for (TerminatedInstance ended : answers.getOrDefault(witness, List.of())) {
-                merged.merge(
-                        identity(ended.instance()), ended, RecentlyTerminatedInstances::better);
-            }
-        }
-        merged.keySet().removeAll(running);
+            throws ClusterClient.NoAnswerException {
         return new RecentlyTerminatedInstances(
-                merged.values().stream()
-                        .sorted(Comparator.comparing(TerminatedInstance::at).reversed())
-                        .toList());
-    }
-
-    private static String identity(Instance instance) {
-        return instance.key() + " " + ClusterView.address(instance);
-    }
-
-    /**
-     * Chooses between two nodes' reports about a stopped instance. If they concern different
-     * processes, the more recent report wins. Otherwise {@code first} wins, unless only {@code
-     * second} knows for certain why the instance stopped.
-     */
-    private static TerminatedInstance better(TerminatedInstance first, TerminatedInstance second) {
-        if (!first.node().equals(second.node())) {
-            return second.at().isAfter(first.at()) ? second : first;
-        }
-        return !isCertain(first.cause()) && isCertain(second.cause()) ? second : first;
-    }
-
-    private static boolean isCertain(Cause cause) {
-        return cause == Cause.DIED || cause == Cause.LEFT;
+                cluster.askWitness(view, new ReadOnlyRequest.Terminated()));
     }
 
     /**
@@ -129,7 +62,7 @@ public record RecentlyTerminatedInstances(List<TerminatedInstance> instances) {
                         it ->
                                 ClusterView.isNamed(it.instance(), text)
                                         || ClusterView.isAt(it.node(), text))
-                .findFirst();
+                .reduce((earlier, later) -> later);
     }
 
     /**

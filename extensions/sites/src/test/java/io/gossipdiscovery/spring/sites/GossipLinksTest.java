@@ -35,7 +35,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +87,7 @@ class GossipLinksTest {
                         () ->
                                 meters.get("gossip.links.polls.answered").functionCounter().count()
                                         > 0);
-        assertThat(node.diagnostics().compareSettings(Duration.ofSeconds(30)).get().toString())
+        assertThat(node.diagnostics().compareSettings().orElseThrow().toString())
                 .doesNotContain("sites", "http://");
 
         context.stop();

@@ -94,7 +94,7 @@ class BeyondLoopbackTest {
         node = new NodeLifecycle(plain, Duration.ZERO, network::start);
         DiscoveryClient client = new GossipDiscoveryClient(node, 0, List.of());
         MeterRegistry meters = new SimpleMeterRegistry();
-        new GossipMeters(node).bindTo(meters);
+        new GossipMeters(node, "shop").bindTo(meters);
         Address seed = node.discovery().self().address();
 
         // A node can register a link-local address only if that is its own.

@@ -1,15 +1,19 @@
 package io.gossipdiscovery.internal.report.history;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.common.ListChange;
+import io.gossipdiscovery.internal.common.LruMap;
+import io.gossipdiscovery.internal.report.Diagnoser;
 import io.gossipdiscovery.internal.report.Explanation;
 import io.gossipdiscovery.internal.report.Explanation.Agreement;
 import io.gossipdiscovery.internal.report.Explanation.Step;
 import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.internal.report.HistoryEntry.Kind;
 import io.gossipdiscovery.internal.report.NodeActivity;
+import io.gossipdiscovery.internal.report.Observations;
 import io.gossipdiscovery.internal.report.TerminatedInstance;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
@@ -31,6 +35,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -76,6 +81,8 @@ public final class History implements MemberListener {
     private final Map<String, Instant> published = new HashMap<>();
     private final Map<String, Instant> failing = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final TerminatedInstances ended = new TerminatedInstances();
+    private final Map<String, Instant> unhealthySince =
+            new LruMap<>(TerminatedInstances.MAX_INSTANCES);
 
     NodeId self;
     int localHealth;
@@ -128,13 +135,44 @@ public final class History implements MemberListener {
         return copy.list();
     }
 
+    /** Returns a copy of what the {@link Diagnoser} needs. */
+    public Observations observations() {
+        List<TerminatedInstance> terminated = terminatedInstances();
+        Map<Address, Explanation.Status> statuses = new HashMap<>();
+        Map<Address, Instant> disagreeing = new HashMap<>();
+        synchronized (this) {
+            members.forEach(
+                    (address, it) -> {
+                        statuses.put(address, it.status);
+                        Instant since = it.agreement.differentSince();
+                        if (since != null && Boolean.FALSE.equals(it.agreement.isSame())) {
+                            disagreeing.put(address, since);
+                        }
+                    });
+            return new Observations(
+                    now(),
+                    statuses,
+                    disagreeing,
+                    Map.copyOf(unhealthySince),
+                    terminated,
+                    isolatedSince);
+        }
+    }
+
     /**
-     * Records when an instance that a node registered on behalf of another process enters or leaves
-     * the catalog. Such a process is not a member, so no membership event reports that it has
-     * stopped.
+     * Records when a service loses its last healthy instance, and when an external instance enters
+     * or leaves the catalog. Its process is not a member, so no membership event reports that.
      */
     public void catalogChanged(CatalogSnapshot before, CatalogSnapshot after) {
         for (String service : after.changedSince(before)) {
+            boolean isHealthy = Diagnoser.isHealthy(after.all(service));
+            if (isHealthy != Diagnoser.isHealthy(before.all(service))) {
+                synchronized (this) {
+                    unhealthySince.compute(
+                            service.toLowerCase(Locale.ROOT),
+                            (name, old) -> isHealthy ? null : now());
+                }
+            }
             var change = ListChange.between(before.all(service), after.all(service));
             List<CatalogEntry> gone = externalOnlyIn(change.before(), change.after());
             List<CatalogEntry> added = externalOnlyIn(change.after(), change.before());
@@ -341,10 +379,19 @@ public final class History implements MemberListener {
         }
     }
 
-    /** Records that calls to a service fail, with a sentence that says whom this affects. */
-    public synchronized void callsFail(String service, String detail) {
-        if (isNews(failing, service)) {
-            add(new HistoryEntry(now(), Kind.CALLS_FAILED, null, null, null, detail, service));
+    /** Records a problem that makes calls fail. */
+    public synchronized void callsFail(Problem problem) {
+        if (isNews(failing, problem.subject())) {
+            Instant at = Objects.requireNonNullElse(problem.since(), now());
+            add(
+                    new HistoryEntry(
+                            at,
+                            Kind.CALLS_FAILED,
+                            null,
+                            null,
+                            null,
+                            problem.summary(),
+                            problem.subject()));
         }
     }
 

@@ -8,7 +8,6 @@ import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.Explanation.Status;
 import io.gossipdiscovery.internal.report.TerminatedInstance;
-import io.gossipdiscovery.internal.report.TerminatedInstance.Cause;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
@@ -43,8 +42,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Describes the members, instances and sites that a node knows at one moment. The state of a
- * running instance comes from the {@link RoutingDecisions}. Members and history only add the dead.
+ * Describes the members, instances and sites that a node knows at one moment. The states of the
+ * instances come from the {@link RoutingDecisions}.
  */
 final class ClusterDescriber {
 
@@ -58,8 +57,9 @@ final class ClusterDescriber {
     private final RunningNode running;
     private final @Nullable GossipServiceRegistry registry;
     private final List<Member> members;
+    private final Map<NodeId, Member> membersById = new HashMap<>();
 
-    /** The instances that stopped in the last hour, keyed by service name, most recent first. */
+    /** The instances that stopped in the last hour, keyed by service name, oldest first. */
     private final Map<String, List<TerminatedInstance>> terminated =
             new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
@@ -71,15 +71,13 @@ final class ClusterDescriber {
         this.running = running;
         this.registry = registry;
         members = running.members();
-        // Read the stopped instances after the members. An instance is recorded as stopped before
-        // it is removed from the members, so one that stops right now appears in at least one of
-        // the two lists.
-        for (TerminatedInstance it : running.diagnostics().terminatedInstances()) {
-            terminated
-                    .computeIfAbsent(it.instance().service(), name -> new ArrayList<>())
-                    .add(0, it);
-        }
+        members.forEach(it -> membersById.put(it.id(), it));
         decisions = new RoutingDecisions(running.catalog(), routing, called);
+        // An instance is recorded as stopped before it leaves the catalog. In this order, one that
+        // stops right now is therefore in at least one of the two.
+        for (TerminatedInstance it : running.diagnostics().terminatedInstances()) {
+            terminated.computeIfAbsent(it.instance().service(), name -> new ArrayList<>()).add(it);
+        }
     }
 
     List<TerminatedInstance> terminated(String service) {
@@ -95,7 +93,8 @@ final class ClusterDescriber {
         int hash = terminated.values().stream().mapToInt(List::size).sum();
         for (Tries it : decisions.tries().values()) {
             List<TerminatedInstance> ends = terminated(it.service());
-            boolean isAfterEnd = ends.isEmpty() || it.last().isAfter(ends.get(0).at());
+            boolean isAfterEnd =
+                    ends.isEmpty() || it.last().isAfter(ends.get(ends.size() - 1).at());
             hash += Objects.hash(it.service(), it.found(), it.first(), isAfterEnd);
         }
         for (Decision it : decisions.all()) {
@@ -180,25 +179,22 @@ final class ClusterDescriber {
                 new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         Function<String, List<InstanceDescriptor>> listOf =
                 service -> services.computeIfAbsent(service, name -> new ArrayList<>());
-        for (Member member : members.stream().sorted(Comparator.comparing(Member::id)).toList()) {
-            if (member.status() != MemberStatus.LEFT) {
-                Status status = running.diagnostics().status(member.id().address());
-                for (Instance it : member.instances()) {
-                    describe(member, it, status).ifPresent(listOf.apply(it.service())::add);
-                }
-            }
-        }
-        Set<NodeId> ids = members.stream().map(Member::id).collect(Collectors.toSet());
         Catalog catalog = decisions.catalog;
         for (String service : catalog.services()) {
             for (CatalogEntry it : catalog.all(service)) {
-                if (it.site().isEmpty() && (it.isExternal() || !ids.contains(it.node()))) {
+                if (it.site().isEmpty()) {
                     listOf.apply(it.instance().service())
                             .add(describe(it.instance().service(), it));
                 }
             }
         }
-        terminated.forEach((service, all) -> addForgotten(all, ids, listOf.apply(service)));
+        terminated.forEach(
+                (service, all) ->
+                        listOf.apply(service)
+                                .addAll(
+                                        TerminatedInstance.dead(all, catalog.all(service)).stream()
+                                                .map(InstanceDescriptor::of)
+                                                .toList()));
         // A service without instances is listed if this application calls it, or if it fails over.
         Stream.concat(
                         decisions.tries().keySet().stream().filter(it -> catalog.all(it).isEmpty()),
@@ -219,62 +215,26 @@ final class ClusterDescriber {
         return services;
     }
 
-    /** Adds the crashed instances that only the history still knows, unless they were restarted. */
-    private void addForgotten(
-            List<TerminatedInstance> all, Set<NodeId> members, List<InstanceDescriptor> instances) {
-        instances.addAll(
-                all.stream()
-                        .filter(it -> it.cause() == Cause.DIED || it.cause() == Cause.REPLACED)
-                        .filter(it -> !members.contains(it.node()))
-                        .filter(it -> decisions.about(it.node(), it.instance()).isEmpty())
-                        .filter(it -> !InstanceDescriptor.wasRestarted(it, instances, all))
-                        .map(InstanceDescriptor::of)
-                        .toList());
-    }
-
-    /**
-     * Returns empty if the member is newer than the catalog, which does not have the instance yet.
-     */
-    private Optional<InstanceDescriptor> describe(Member member, Instance instance, Status status) {
-        Optional<InstanceState> known =
-                member.status() == MemberStatus.DEAD
-                        ? Optional.of(InstanceState.DEAD)
-                        : decisions.about(member.id(), instance).map(Decision::state);
-        return known.map(
-                state -> {
-                    boolean isOfNode = state.mayHaveStopped() || state == InstanceState.FLAPPING;
-                    Instant since =
-                            isOfNode ? status.since() : status.instances().get(instance.key());
-                    return describe(instance.service(), member.id(), instance, state, since, null);
-                });
-    }
-
     List<InstanceDescriptor> describe(String askedName, List<CatalogEntry> entries) {
         return entries.stream().map(it -> describe(askedName, it)).toList();
     }
 
     private InstanceDescriptor describe(String askedName, CatalogEntry entry) {
-        Optional<Member> member =
-                members.stream().filter(it -> it.id().equals(entry.node())).findAny();
-        String name = member.map(Member::name).orElse(entry.node().address().toString());
-        RegistrarDescriptor registrar =
-                entry.isExternal() ? new RegistrarDescriptor(name, !entry.isRegistered()) : null;
-        InstanceState state =
-                decisions
-                        .about(entry.node(), entry.instance())
-                        .map(Decision::state)
-                        .orElse(entry.state());
-        return describe(askedName, entry.node(), entry.instance(), state, null, registrar);
-    }
-
-    private InstanceDescriptor describe(
-            String askedName,
-            NodeId node,
-            Instance instance,
-            InstanceState state,
-            @Nullable Instant since,
-            @Nullable RegistrarDescriptor registrar) {
+        NodeId node = entry.node();
+        Instance instance = entry.instance();
         Optional<Decision> decision = decisions.about(node, instance);
+        InstanceState state = decision.map(Decision::state).orElse(entry.state());
+        Member member = membersById.get(node);
+        RegistrarDescriptor registrar = null;
+        Instant since = null;
+        if (entry.isExternal()) {
+            String name = member == null ? node.address().toString() : member.name();
+            registrar = new RegistrarDescriptor(name, !entry.isRegistered());
+        } else if (member != null) {
+            Status status = running.diagnostics().status(node.address());
+            boolean isOfNode = state.mayHaveStopped() || state == InstanceState.FLAPPING;
+            since = isOfNode ? status.since() : status.instances().get(instance.key());
+        }
         return new InstanceDescriptor(
                 ClientView.of(askedName, instance).id(),
                 instance.host(),
@@ -284,10 +244,7 @@ final class ClusterDescriber {
                 instance.metadata(),
                 node.address().toString(),
                 state,
-                decision.filter(it -> it.state() == state)
-                        .flatMap(Decision::sinceNanos)
-                        .map(decisions::instant)
-                        .orElse(since),
+                decision.flatMap(Decision::sinceNanos).map(decisions::instant).orElse(since),
                 decision.filter(it -> it.reason() == null).isPresent(),
                 decision.map(Decision::reason).orElse(null),
                 registry == null ? null : registry.override(instance.key()).orElse(null),

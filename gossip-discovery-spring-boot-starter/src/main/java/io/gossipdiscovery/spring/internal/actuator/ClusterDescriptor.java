@@ -26,7 +26,6 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Response of {@code /actuator/gossip}: the cluster as this node sees it. A client can send the
@@ -35,7 +34,7 @@ import java.util.stream.Stream;
  *
  * @param time the current time of this machine
  * @param version token that changes whenever members, services or events change
- * @param problems the current problems, the most severe first. Always included
+ * @param problems this node's own problems, as in its health details. Always included
  * @param members all members, this node first; dead ones until the node forgets them
  * @param services the instances, including dead ones, keyed by service name. The list may be empty
  *     for a service that existed in the last hour, or that this application has tried to call.
@@ -49,6 +48,8 @@ import java.util.stream.Stream;
  * @param calls statistics about this application's calls to each instance. They change with every
  *     call, so they are always included and do not affect {@code version}
  * @param settings versions and settings of all members, if the request asks for them
+ * @param diagnosis what is wrong in the whole cluster, the most urgent first, if the request asks
+ *     for the calls
  * @param callGraph who calls which service in the whole cluster, if the request asks for it
  */
 public record ClusterDescriptor(
@@ -66,6 +67,7 @@ public record ClusterDescriptor(
         @Nullable Map<String, Long> counters,
         List<FiguresDescriptor> calls,
         @Nullable SettingsComparison settings,
+        @Nullable List<Problem> diagnosis,
         @Nullable CallGraph callGraph)
         implements OperationResponseBody {
 
@@ -73,7 +75,7 @@ public record ClusterDescriptor(
      * A node of the cluster.
      *
      * @param name name of the member's first service instance, or else the member's address
-     * @param address gossip address; {@code /actuator/gossip/{address}} explains the status
+     * @param address gossip address; {@code /actuator/gossip/members/{address}} explains the status
      * @param id address and start time of the member's process, as shown in the log
      * @param flapping whether the node has failed and recovered too often
      * @param started when its process started
@@ -139,7 +141,7 @@ public record ClusterDescriptor(
      * @param reason why the instance gets no calls. Null for a callable instance, and for a dead
      *     instance that is no longer in the catalog
      * @param override status that an operator set manually in this application's registry, or null
-     * @param ended when and why the instance stopped, if its node is no longer a member
+     * @param ended when and why the instance stopped, if it is no longer in the catalog
      * @param registrar the bridge or agent that registers the instance, if the instance's process
      *     runs no node itself
      */
@@ -177,27 +179,6 @@ public record ClusterDescriptor(
                     null,
                     TerminationDescriptor.of(dead),
                     null);
-        }
-
-        /**
-         * Returns whether a dead instance has been restarted. That is assumed if a later instance
-         * of the service has the same host and port, or the same gossip address.
-         */
-        static boolean wasRestarted(
-                TerminatedInstance dead,
-                List<InstanceDescriptor> present,
-                List<TerminatedInstance> latestFirst) {
-            return Stream.concat(
-                            present.stream(),
-                            latestFirst.stream()
-                                    .takeWhile(later -> !later.equals(dead))
-                                    .filter(later -> !later.node().equals(dead.node()))
-                                    .map(InstanceDescriptor::of))
-                    .anyMatch(
-                            it ->
-                                    it.node().equals(dead.node().address().toString())
-                                            || it.host().equals(dead.instance().host())
-                                                    && it.port() == dead.instance().port());
         }
     }
 

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Response of {@code /actuator/gossip/{member}}: why this node considers a member alive, suspect or
- * dead.
+ * Response of {@code /actuator/gossip/members/{member}}: why this node considers a member alive,
+ * suspect or dead.
  *
  * @param name name of the member's first service instance, or else the member's address
  * @param address gossip address of the member

@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.internal.actuator;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.CallGraph;
+import io.gossipdiscovery.internal.report.Diagnosis;
 import io.gossipdiscovery.internal.report.PrometheusTargets;
 import io.gossipdiscovery.internal.report.SettingsComparison;
 import io.gossipdiscovery.model.Address;
@@ -21,7 +22,6 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -35,7 +35,6 @@ import java.util.Optional;
 @Endpoint(id = "gossip")
 @RegisterReflectionForBinding({ExplanationDescriptor.class, ServiceDescriptor.class})
 public final class GossipEndpoint {
-    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
 
     private final NodeLifecycle node;
     private final @Nullable GossipServiceRegistry registry;
@@ -70,10 +69,9 @@ public final class GossipEndpoint {
      *
      * @param version the field {@code version} of the caller's previous response. If nothing has
      *     changed since, the response omits members, services, events and counters
-     * @param settings whether to compare the settings of all members. Takes up to 2 s if some do
-     *     not answer
-     * @param calls whether to ask the members who calls which service. Takes up to 2 s if some do
-     *     not answer, unless somebody has asked in the last seconds
+     * @param settings whether to compare the settings of all members
+     * @param calls whether to ask the members about their calls, and to diagnose the cluster. Both
+     *     results are shared by all requests for a few seconds, and none waits longer than 3 s
      */
     @ReadOperation
     public @Nullable ClusterDescriptor report(
@@ -89,28 +87,36 @@ public final class GossipEndpoint {
                 .orElse(null);
     }
 
+    /** Serves {@code targets}, which lists the instances for Prometheus. */
+    @ReadOperation
+    public @Nullable List<Map<String, Object>> list(@Selector String kind) {
+        return node.runningNode()
+                .filter(any -> kind.equals("targets"))
+                .map(it -> PrometheusTargets.of(it.diagnostics().monitoredInstances(Instant.now())))
+                .orElse(null);
+    }
+
     /**
-     * Explains a member, an instance or a service, or lists the scrape targets for Prometheus.
+     * Serves {@code services/NAME} and {@code members/NAME}. A member is named by its address, or
+     * by the name or id of one of its instances.
      *
-     * @param name the word {@code targets}, the address of a member, the name or id of an instance,
-     *     or the name of a service. These meanings are tried in that order
-     * @return a list of targets, an {@link ExplanationDescriptor} or a {@link ServiceDescriptor}.
-     *     Null if the name is unknown
+     * @return a {@link ServiceDescriptor} or an {@link ExplanationDescriptor}, respectively. Null
+     *     if the name is unknown
      */
     @ReadOperation
-    public @Nullable Object explain(@Selector String name) {
+    public @Nullable Object explain(@Selector String kind, @Selector String name) {
         RunningNode running = node.runningNode().orElse(null);
         if (running == null) {
             return null;
         }
-        if (name.equals("targets")) {
-            return PrometheusTargets.of(running.diagnostics().monitoredInstances(Instant.now()));
-        }
-        return Optional.<Object>empty()
-                .or(() -> explainMember(running, name))
-                .or(() -> explainTerminated(running, name))
-                .or(() -> explainService(describer(running), name))
-                .orElse(null);
+        return switch (kind) {
+            case "services" -> explainService(describer(running), name).orElse(null);
+            case "members" ->
+                    explainMember(running, name)
+                            .or(() -> explainTerminated(running, name))
+                            .orElse(null);
+            default -> null;
+        };
     }
 
     private ClusterDescriptor report(
@@ -118,11 +124,11 @@ public final class GossipEndpoint {
             @Nullable String lastVersion,
             boolean comparesSettings,
             boolean asksForCalls) {
-        CallGraph graph = asksForCalls ? running.diagnostics().callGraph().join() : null;
+        Diagnosis found = asksForCalls ? running.diagnostics().diagnose() : null;
+        List<Problem> diagnosis = found == null ? null : found.problems();
+        CallGraph graph = found == null ? null : found.callGraph();
         SettingsComparison settings =
-                comparesSettings
-                        ? running.diagnostics().compareSettings(ANSWER_TIMEOUT).join()
-                        : null;
+                comparesSettings ? running.diagnostics().compareSettings().orElse(null) : null;
         // Read the change counter before the data. In the opposite order, a client could get old
         // data with a new version, and would then be told that nothing has changed.
         String changes =
@@ -139,7 +145,7 @@ public final class GossipEndpoint {
         if (version.equals(lastVersion)) {
             return new ClusterDescriptor(
                     now, version, cluster, self, problems, null, null, null, null, null, null, null,
-                    calls, settings, graph);
+                    calls, settings, diagnosis, graph);
         }
 
         Map<String, List<InstanceDescriptor>> services = describer.services();
@@ -158,6 +164,7 @@ public final class GossipEndpoint {
                 running.diagnostics().counters(),
                 calls,
                 settings,
+                diagnosis,
                 graph);
     }
 

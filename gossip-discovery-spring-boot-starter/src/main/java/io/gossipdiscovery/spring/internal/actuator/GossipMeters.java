@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.node.NodeDiagnostics;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -15,38 +16,66 @@ import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.context.ApplicationListener;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /**
  * Micrometer meters of the node, used by the dashboard in {@code docs/metrics}. {@link
  * GossipDiscovery#counters} provides more detailed counters.
  *
- * <p>Meters are not tagged by member, so their number does not grow with the cluster. The tags
- * {@code gossip.cluster} and {@code gossip.service} are prefixed to avoid a clash with the {@code
- * cluster} and {@code service} labels that Prometheus often adds.
+ * <p>Meters are not tagged by member, so their number does not grow with the cluster. The tags have
+ * the prefix {@code gossip}, to avoid a clash with the labels that Prometheus often adds.
  */
 public final class GossipMeters implements MeterBinder, ApplicationListener<HeartbeatEvent> {
-    private static final String CLUSTER = "gossip.cluster";
+    /**
+     * The maximum number of called names that get meters although the catalog does not have them. A
+     * gateway may take such names from requests.
+     */
+    static final int MAX_UNKNOWN_NAMES = 32;
+
+    /** Stands for the failing services beyond {@link #MAX_UNKNOWN_NAMES}. */
+    private static final String OTHERS = "other services";
+
     private static final String SERVICE = "gossip.service";
     private static final String REJECTED = "rejected.";
 
     private final NodeLifecycle node;
+    private final Tags tags;
     private final Map<String, ServiceBalancer> called = new ConcurrentHashMap<>();
     private final List<SiteMeters> sites = new CopyOnWriteArrayList<>();
+    private final List<MeterRegistry> registries = new CopyOnWriteArrayList<>();
+    private final AtomicReference<@Nullable RunningNode> watched = new AtomicReference<>();
 
-    public GossipMeters(NodeLifecycle node) {
+    /** The called names that have meters. Guarded by this object, like {@link #unknownNames}. */
+    private final Set<String> named = new HashSet<>();
+
+    private int unknownNames;
+
+    /**
+     * Creates the meters of a node.
+     *
+     * @param application the name by which alerts refer to this application
+     */
+    public GossipMeters(NodeLifecycle node, String application) {
         this.node = node;
+        tags = Tags.of("gossip.cluster", node.cluster(), "gossip.application", application);
     }
 
     @Override
@@ -60,8 +89,9 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         bindRejections(registry);
         bindThrottled(registry, "bytes_per_second", "gossip.throttled");
         bindThrottled(registry, "metadata_changes", "metadata.throttled");
-        sites.add(new SiteMeters(node, registry));
-        updateSites();
+        sites.add(new SiteMeters(node, tags, registry));
+        registries.add(registry);
+        update();
     }
 
     /**
@@ -69,22 +99,88 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
      */
     @Override
     public void onApplicationEvent(HeartbeatEvent event) {
-        updateSites();
+        update();
     }
 
-    private void updateSites() {
+    private void update() {
         sites.forEach(it -> it.update(called));
+        node.runningNode()
+                .filter(it -> watched.getAndSet(it) != it)
+                .ifPresent(
+                        it ->
+                                it.watch(
+                                        it.diagnostics()::problems,
+                                        this::bindFailing,
+                                        Runnable::run));
     }
 
     /**
-     * Registers the gauges for a service that this application calls, and returns the gauge that
-     * counts its callable instances.
+     * Returns the value of the tag for a called name, which is the name itself if there is room.
      */
-    public Gauge bindCalledService(
+    private synchronized String tagOf(String service) {
+        if (!named.contains(service)) {
+            boolean isKnown =
+                    node.runningNode()
+                            .filter(it -> !it.catalog().all(service).isEmpty())
+                            .isPresent();
+            if (!isKnown && unknownNames == MAX_UNKNOWN_NAMES) {
+                return OTHERS;
+            }
+            unknownNames += isKnown ? 0 : 1;
+            named.add(service);
+        }
+        return service;
+    }
+
+    private Stream<String> failing(List<Problem> problems) {
+        return problems.stream()
+                .filter(it -> it.kind() == ProblemKind.CALLS_FAIL)
+                .map(it -> tagOf(it.subject()));
+    }
+
+    /** The problems also cover calls by gRPC, of which this class learns in no other way. */
+    private void bindFailing(List<Problem> problems) {
+        for (String service : failing(problems).distinct().toList()) {
+            var gauge =
+                    gauge(
+                                    "gossip.calls.failing",
+                                    running ->
+                                            failing(running.diagnostics().problems())
+                                                            .anyMatch(service::equals)
+                                                    ? 1
+                                                    : 0)
+                            .tag(SERVICE, service)
+                            .description(
+                                    "1 while most calls of this application to a service fail, for each service that has had this problem");
+            registries.forEach(gauge::register);
+        }
+    }
+
+    /** Returns the meters for a service that this application calls. */
+    public MeterBinder ofCalledService(ServiceBalancer balancer, DiscoveryClient client) {
+        return registry -> {
+            if (!tagOf(balancer.service()).equals(OTHERS)) {
+                bindCalledService(registry, balancer, client);
+            }
+        };
+    }
+
+    private void bindCalledService(
             MeterRegistry registry, ServiceBalancer balancer, DiscoveryClient client) {
         String service = balancer.service();
         called.put(service, balancer);
-        updateSites();
+        update();
+        counter("gossip.ejections", service, balancer.ejections)
+                .description(
+                        "Times that this application stopped calling an instance, because it could not connect")
+                .register(registry);
+        counter("gossip.retries", service, balancer.retries)
+                .description(
+                        "Times that the load balancer chose an instance after a failed attempt")
+                .register(registry);
+        counter("gossip.fallback.calls", service, balancer.fallbackCalls)
+                .description("Calls that this application sent to the fallback address")
+                .register(registry);
         for (boolean isSlow : List.of(false, true)) {
             gauge("gossip.outlier.instances", running -> countOutliers(balancer, isSlow))
                     .tags(SERVICE, service, "reason", isSlow ? "slow" : "failing")
@@ -93,15 +189,17 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
                                     + " chance, by reason: failing or slow")
                     .register(registry);
         }
-        return Gauge.builder("gossip.callable.instances", client, it -> countCallable(balancer, it))
-                .tags(CLUSTER, node.cluster(), SERVICE, service)
+        Gauge.builder("gossip.callable.instances", client, it -> countCallable(balancer, it))
+                .tags(tags)
+                .tag(SERVICE, service)
                 .description(
                         "Instances that this application can call without failover, for each service it has called")
                 .register(registry);
     }
 
     private void bindProblems(MeterRegistry registry) {
-        for (ProblemKind kind : ProblemKind.values()) {
+        for (ProblemKind kind :
+                Stream.of(ProblemKind.values()).filter(ProblemKind::isMonitored).toList()) {
             gauge(
                             "gossip.problems",
                             running ->
@@ -221,7 +319,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
 
     /** Builds a gauge that is 0 while the node is not running. */
     private Gauge.Builder<NodeLifecycle> gauge(String name, ToDoubleFunction<RunningNode> value) {
-        return Gauge.builder(name, node, valueIfRunning(value)).tag(CLUSTER, node.cluster());
+        return Gauge.builder(name, node, valueIfRunning(value)).tags(tags);
     }
 
     private FunctionCounter.Builder<NodeLifecycle> counter(String name, String counter) {
@@ -230,8 +328,14 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
 
     private FunctionCounter.Builder<NodeLifecycle> counter(
             String name, ToDoubleFunction<RunningNode> value) {
-        return FunctionCounter.builder(name, node, valueIfRunning(value))
-                .tag(CLUSTER, node.cluster());
+        return FunctionCounter.builder(name, node, valueIfRunning(value)).tags(tags);
+    }
+
+    private FunctionCounter.Builder<LongAdder> counter(
+            String name, String service, LongAdder count) {
+        return FunctionCounter.builder(name, count, LongAdder::sum)
+                .tags(tags)
+                .tag(SERVICE, service);
     }
 
     private static ToDoubleFunction<NodeLifecycle> valueIfRunning(

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,7 +64,8 @@ final class ServiceDescriber {
 
     private ServiceDescriptor describe(String name, List<CatalogEntry> remote) {
         List<InstanceDescriptor> instances = services.getOrDefault(name, List.of());
-        List<TerminatedInstance> ends = cluster.terminated(name);
+        List<TerminatedInstance> ends = new ArrayList<>(cluster.terminated(name));
+        Collections.reverse(ends);
         Instant lastEnd = ends.isEmpty() ? null : ends.get(0).at();
         Tries tried = decisions.tries().get(name);
         ServiceState state = state(instances, lastEnd, tried);

@@ -13,8 +13,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Response of {@code /actuator/gossip/{service}}: whether this application can call a service, and
- * if not, why.
+ * Response of {@code /actuator/gossip/services/{service}}: whether this application can call a
+ * service, and if not, why.
  *
  * @param since when the last instance stopped, or null if an instance is running
  * @param failingSince since when this application's calls have found no instance, or null

@@ -8,6 +8,7 @@ import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,11 +24,13 @@ import java.util.stream.Collectors;
 /** Registers and removes Micrometer gauges as other sites appear and disappear. Thread-safe. */
 public final class SiteMeters {
     private final GossipNode node;
+    private final Tags tags;
     private final MeterRegistry registry;
     private final Map<String, List<Gauge>> bySite = new HashMap<>();
     private final Map<String, List<Gauge>> byService = new HashMap<>();
 
-    public SiteMeters(GossipNode node, MeterRegistry registry) {
+    public SiteMeters(GossipNode node, Tags tags, MeterRegistry registry) {
+        this.tags = tags;
         this.node = node;
         this.registry = registry;
     }
@@ -124,7 +127,6 @@ public final class SiteMeters {
     }
 
     private Gauge.Builder<GossipNode> gauge(String meter, ToDoubleFunction<Catalog> value) {
-        return Gauge.builder(meter, node, it -> value.applyAsDouble(it.catalog()))
-                .tag("gossip.cluster", node.cluster());
+        return Gauge.builder(meter, node, it -> value.applyAsDouble(it.catalog())).tags(tags);
     }
 }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Holds the load balancing state ({@link Balancer}) for one service that this application calls,
@@ -41,6 +42,15 @@ public final class ServiceBalancer {
     private final Balancer<ServiceInstance> balancer;
     private final @Nullable Fallback fallback;
     private volatile boolean usesFallback;
+
+    /** The number of ejections that a check has confirmed. */
+    public final LongAdder ejections = new LongAdder();
+
+    /** The number of times that an instance was chosen after a failed attempt. */
+    public final LongAdder retries = new LongAdder();
+
+    /** The number of calls that were sent to the fallback. */
+    public final LongAdder fallbackCalls = new LongAdder();
 
     /** Where the candidates came from. They are not rebuilt while this stays equal. */
     private volatile Source source = new Merged(List.of());

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +43,7 @@ public final class BalancerNodeAdapter {
     private final NodeLifecycle node;
     private final String service;
     private final Balancer<?> balancer;
+    private final LongAdder ejections;
     private final PortCheckScheduler.NamedBalancer named;
     private final AtomicLong probedNanos = new AtomicLong(System.nanoTime() - PROBE_INTERVAL_NANOS);
 
@@ -59,6 +61,7 @@ public final class BalancerNodeAdapter {
         this.node = node;
         this.service = instances.service();
         this.balancer = instances.balancer();
+        this.ejections = instances.ejections;
         this.named =
                 new PortCheckScheduler.NamedBalancer(
                         service,
@@ -128,6 +131,7 @@ public final class BalancerNodeAdapter {
         }
         switch (event.kind()) {
             case EJECTED -> {
+                ejections.increment();
                 ConnectionFailure failure = ConnectionFailure.valueOf(event.text());
                 line.addKeyValue("failure", failure)
                         .log(

@@ -109,6 +109,9 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         if (lane != null && !trustsChoices) {
             lanes.balancers().requireInLane(service.service(), lane, instance);
         }
+        if (service.isFallback(instance)) {
+            service.fallbackCalls.increment();
+        }
         long now = System.nanoTime();
         GatewayAttempts.add(
                 new GatewayAttempts.Attempt(

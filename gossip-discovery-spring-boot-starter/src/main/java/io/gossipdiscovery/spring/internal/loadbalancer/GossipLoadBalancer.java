@@ -165,6 +165,9 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
         return picked.map(
                 instance -> {
                     reporter.follow();
+                    if (instance.isPresent() && !attempt.tried.isEmpty()) {
+                        service.retries.increment();
+                    }
                     return instance.map(List::of).orElse(List.of());
                 });
     }

@@ -63,11 +63,11 @@ class AbsentServicesTest {
 
         visits.leave(LIMIT).join();
 
-        awaitField("/visits", "$.state", "NO_INSTANCE");
-        awaitField("/visits", "$.ended[0].cause", "LEFT");
+        awaitField("/services/visits", "$.state", "NO_INSTANCE");
+        awaitField("/services/visits", "$.ended[0].cause", "LEFT");
         awaitField("", "$.services.visits", List.of());
         awaitField("", "$.absent[?(@.name == 'visits')].state", List.of("NO_INSTANCE"));
-        awaitField("/visits-1", "$.status", "LEFT");
+        awaitField("/members/visits-1", "$.status", "LEFT");
     }
 
     @Test
@@ -75,18 +75,18 @@ class AbsentServicesTest {
         GossipDiscovery vets = startNode("vets", 8082, 0);
         Address address = vets.self().address();
         vets.close();
-        awaitField("/vets-1", "$.status", "DEAD");
+        awaitField("/members/vets-1", "$.status", "DEAD");
 
         startNode("owners", 8083, address.port());
 
-        String explanation = get("/vets-1");
+        String explanation = get("/members/vets-1");
         assertThat(JsonPath.<String>read(explanation, "$.id")).isEqualTo(vets.self().toString());
         assertThat(JsonPath.<String>read(explanation, "$.status")).isEqualTo("DEAD");
         assertThat(JsonPath.<List<String>>read(explanation, "$.steps[*].kind"))
                 .contains("DECLARED_DEAD")
                 .doesNotContain("RESTARTED");
         awaitField("", "$.services.vets[*].state", List.of("DEAD"));
-        awaitField("/VETS", "$.state", "NO_INSTANCE");
+        awaitField("/services/VETS", "$.state", "NO_INSTANCE");
     }
 
     @Test
@@ -97,7 +97,7 @@ class AbsentServicesTest {
             ids.add(job.self().toString());
             job.leave(LIMIT).join();
         }
-        awaitField("/jobs", "$.state", "NO_INSTANCE");
+        awaitField("/services/jobs", "$.state", "NO_INSTANCE");
 
         assertThat(JsonPath.<List<String>>read(get(""), "$.members[?(@.status == 'LEFT')].id"))
                 .hasSize(ClusterDescriber.MAX_DEPARTED)
@@ -106,14 +106,21 @@ class AbsentServicesTest {
     }
 
     @Test
+    void aServiceMayBeCalledTargets() {
+        startNode("targets", 8089, 0);
+
+        awaitField("/services/targets", "$.state", "CALLABLE");
+    }
+
+    @Test
     void aRestartInPlaceLeavesNoDeadInstance() {
         GossipDiscovery first = startNode("carts", 8084, 0);
         first.close();
-        awaitField("/carts", "$.instances[*].state", List.of("DEAD"));
+        awaitField("/services/carts", "$.instances[*].state", List.of("DEAD"));
 
         startNode("carts", 8085, first.self().address().port());
 
-        awaitField("/carts", "$.instances[*].port", List.of(8085));
+        awaitField("/services/carts", "$.instances[*].port", List.of(8085));
     }
 
     @Test
@@ -122,8 +129,8 @@ class AbsentServicesTest {
 
         stock.register(stock.registered().get(0).withStatus(InstanceStatus.DOWN));
 
-        awaitField("/stock", "$.state", "NOT_CALLABLE");
-        awaitField("/stock", "$.instances[*].reason", List.of("DOWN"));
+        awaitField("/services/stock", "$.state", "NOT_CALLABLE");
+        awaitField("/services/stock", "$.instances[*].reason", List.of("DOWN"));
     }
 
     @Test
@@ -135,19 +142,19 @@ class AbsentServicesTest {
 
         String report = get("?version=" + version);
         assertThat(JsonPath.<List<Object>>read(report, "$.services.gatewai")).isEmpty();
-        awaitField("/gatewai", "$.state", "UNKNOWN");
-        awaitField("/gatewai", "$.similar", List.of("gateway"));
+        awaitField("/services/gatewai", "$.state", "UNKNOWN");
+        awaitField("/services/gatewai", "$.similar", List.of("gateway"));
     }
 
     @Test
     void aServiceOfAnotherRegistryIsNoOutage() throws IOException {
         gateway.getBean(LoadBalancerClient.class).execute("legacy", instance -> "answer");
 
-        awaitField("/legacy", "$.state", "OTHER_REGISTRY");
+        awaitField("/services/legacy", "$.state", "OTHER_REGISTRY");
 
         GossipDiscovery migrated = startNode("legacy", 8087, 0);
         migrated.register(migrated.registered().get(0).withStatus(InstanceStatus.DOWN));
-        awaitField("/legacy", "$.instances[*].state", List.of("DOWN"));
+        awaitField("/services/legacy", "$.instances[*].state", List.of("DOWN"));
         awaitField("", "$.absent[?(@.name == 'legacy')].state", List.of("OTHER_REGISTRY"));
     }
 
@@ -163,7 +170,8 @@ class AbsentServicesTest {
                                         "cluster=" + seed.cluster())));
         nodes.add(node);
         node.register(Instance.of(service, service + "-1", "127.0.0.1", port));
-        awaitField("/" + service, "$.instances[?(@.callable == true)].port", List.of(port));
+        awaitField(
+                "/services/" + service, "$.instances[?(@.callable == true)].port", List.of(port));
         return node;
     }
 

@@ -181,11 +181,11 @@ class ActuatorTest {
 
         other.getBean(NodeLifecycle.class).close();
         await().atMost(LIMIT)
-                .until(() -> get(shop, "gossip/cart-7"), it -> it.contains("\"DEAD\""));
+                .until(() -> get(shop, "gossip/members/cart-7"), it -> it.contains("\"DEAD\""));
         other.close(); // as long as its port is open, it is a last resort
         await().atMost(LIMIT).until(() -> !serves(shop, "cart"));
 
-        String json = get(shop, "gossip/cart-7");
+        String json = get(shop, "gossip/members/cart-7");
         assertThat(JsonPath.<Map<String, Object>>read(json, "$"))
                 .containsEntry("name", "cart-7")
                 .containsEntry("address", dead.address().toString())
@@ -202,7 +202,7 @@ class ActuatorTest {
                         "evidence",
                         "reporters")
                 .containsEntry("kind", "DECLARED_DEAD");
-        assertThat(JsonPath.<String>read(get(shop, "gossip/" + dead.address()), "$.status"))
+        assertThat(JsonPath.<String>read(get(shop, "gossip/members/" + dead.address()), "$.status"))
                 .isEqualTo("DEAD");
 
         String report = get(shop, "gossip");
@@ -233,7 +233,7 @@ class ActuatorTest {
                 .containsExactly("TLS");
         assertThat(
                         JsonPath.<Map<String, Object>>read(
-                                get(shop, "gossip/" + called.getInstanceId()), "$.calls"))
+                                get(shop, "gossip/members/" + called.getInstanceId()), "$.calls"))
                 .containsOnlyKeys("failed", "last", "reason")
                 .hasEntrySatisfying("failed", it -> assertThat((int) it).isGreaterThanOrEqualTo(2));
 
@@ -271,12 +271,19 @@ class ActuatorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"127.0.0.9:1", "nonsense", "shop/more"})
-    void anUnknownMemberIsNotFound(String address) {
+    @ValueSource(
+            strings = {
+                "members/127.0.0.9:1",
+                "members/nonsense",
+                "services/nonsense",
+                "shop",
+                "shop/more"
+            })
+    void anUnknownNameIsNotFound(String path) {
         assertThat(
                         client(shop)
                                 .get()
-                                .uri("gossip/" + address)
+                                .uri("gossip/" + path)
                                 .retrieve()
                                 .onStatus(HttpStatusCode::isError, (request, response) -> {})
                                 .toBodilessEntity()

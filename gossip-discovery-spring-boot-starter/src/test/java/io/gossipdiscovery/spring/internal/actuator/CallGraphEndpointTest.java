@@ -64,7 +64,7 @@ class CallGraphEndpointTest {
         var watch =
                 load.scheduleWithFixedDelay(
                         () -> {
-                            alarms.addAll(read(gateway, "outages"));
+                            alarms.addAll(diagnosis(gateway, "[?(@.affectsCalls == true)]"));
                             alarms.addAll(read(gateway, "edges[*].faults[*]"));
                         },
                         0,
@@ -89,14 +89,15 @@ class CallGraphEndpointTest {
             await().atMost(LIMIT)
                     .untilAsserted(
                             () ->
-                                    assertThat(read(it, "outages[*].service"))
-                                            .containsExactly("stock", "orders", "shop"));
+                                    assertThat(diagnosis(it, "[*].affected[*]"))
+                                            .containsExactly("orders", "shop", "gateway"));
+            assertThat(diagnosis(it, "[*].subject")).containsExactly("stock");
         }
         assertThat(JsonPath.<List<String>>read(get(all.get(3), ""), "$.problems")).isEmpty();
 
         database.complete(null);
         for (ConfigurableApplicationContext it : all) {
-            await().atMost(LIMIT).until(() -> read(it, "outages").isEmpty());
+            await().atMost(LIMIT).until(() -> diagnosis(it, "").isEmpty());
             assertThat(read(it, "edges[*].faults[*]")).isEmpty();
             assertThat(
                             JsonPath.<List<String>>read(
@@ -116,7 +117,7 @@ class CallGraphEndpointTest {
                 .respond("gossip-discovery.calls", query -> new byte[queries.incrementAndGet()]);
 
         get(shop, "");
-        get(shop, "/shop");
+        get(shop, "/services/shop");
         RestClient.create()
                 .get()
                 .uri("http://127.0.0.1:{port}/actuator/health", Applications.port(shop))
@@ -148,6 +149,10 @@ class CallGraphEndpointTest {
 
     private static List<Object> read(ConfigurableApplicationContext application, String path) {
         return JsonPath.read(get(application, "?calls=true"), "$.callGraph." + path);
+    }
+
+    private static List<Object> diagnosis(ConfigurableApplicationContext application, String path) {
+        return JsonPath.read(get(application, "?calls=true"), "$.diagnosis" + path);
     }
 
     private static String get(ConfigurableApplicationContext application, String rest) {

@@ -36,7 +36,7 @@ class EndpointTypesTest {
                 Stream.of(GossipEndpoint.class.getMethods())
                         .filter(method -> method.isAnnotationPresent(ReadOperation.class))
                         .<Class<?>>map(Method::getReturnType)
-                        .filter(type -> type != String.class)
+                        .filter(type -> type != String.class && type != List.class)
                         // The operation explain has several types of response.
                         .map(type -> type == Object.class ? ExplanationDescriptor.class : type)
                         .toList();

@@ -15,6 +15,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.client.RestClient;
 
 import java.time.Duration;
+import java.util.stream.IntStream;
 
 /** Meters of the node, over HTTP. */
 @Tag("slow")
@@ -71,6 +72,23 @@ class MetersTest {
         stock.close();
 
         await().atMost(LIMIT).until(() -> read(shop, "gossip_callable_instances", "stock") == 0);
+    }
+
+    @Test
+    void namesFromRequestsGetOnlyAFewSeriesAndCrowdOutNoService() {
+        ConfigurableApplicationContext shop = applications.start("shop", EXPOSED);
+        LoadBalancerClient loadBalancer = shop.getBean(LoadBalancerClient.class);
+
+        IntStream.rangeClosed(0, GossipMeters.MAX_UNKNOWN_NAMES)
+                .forEach(it -> loadBalancer.choose("scan-" + it));
+        loadBalancer.choose("shop");
+
+        assertThat(
+                        get(shop, "prometheus")
+                                .lines()
+                                .filter(it -> it.startsWith("gossip_retries_total{")))
+                .hasSize(GossipMeters.MAX_UNKNOWN_NAMES + 1)
+                .anyMatch(it -> it.contains("gossip_service=\"shop\""));
     }
 
     /** Returns the value of a metric that has a label with this value. */

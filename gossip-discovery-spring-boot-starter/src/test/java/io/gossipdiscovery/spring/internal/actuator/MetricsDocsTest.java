@@ -8,6 +8,7 @@ import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;
@@ -41,7 +42,7 @@ class MetricsDocsTest {
 
     /** Labels whose values depend on the application. */
     private static final Set<String> OWN_LABELS =
-            Set.of("gossip_cluster", "gossip_service", "gossip_site");
+            Set.of("gossip_application", "gossip_cluster", "gossip_service", "gossip_site");
 
     /** Labels that Prometheus adds. */
     private static final Set<String> TARGET_LABELS = Set.of("job", "instance", "namespace");
@@ -68,8 +69,17 @@ class MetricsDocsTest {
                         .withRemote(new Instance.Remote("us", true, true, 0)),
                 ExternalState.ELSEWHERE);
         Applications.call(shop, "shop");
+        var calls =
+                shop.getBean(ApplicationRouting.class).balancer("shop").orElseThrow().balancer();
+        // Half a minute of failures, without the wait.
+        for (int second = 0; second <= 30; second++) {
+            calls.foundNoInstance(System.nanoTime() + Duration.ofSeconds(second).toNanos());
+        }
         await().atMost(LIMIT)
-                .until(() -> MetersTest.get(shop, "prometheus").contains("gossip_failover"));
+                .untilAsserted(
+                        () ->
+                                assertThat(MetersTest.get(shop, "prometheus"))
+                                        .contains("gossip_failover", "gossip_calls_failing"));
         scraped =
                 MetersTest.get(shop, "prometheus")
                         .lines()
@@ -162,7 +172,7 @@ class MetricsDocsTest {
         return LABEL.matcher(series)
                 .results()
                 .map(label -> label.group(1))
-                .filter(label -> !label.equals("gossip_cluster"))
+                .filter(label -> !label.matches("gossip_(cluster|application)"))
                 .map(label -> "`" + label + "` ")
                 .collect(Collectors.joining());
     }

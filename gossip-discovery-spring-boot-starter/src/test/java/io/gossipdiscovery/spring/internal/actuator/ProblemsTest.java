@@ -28,8 +28,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 
-/** The page's data, the log, health and the meter show the same problems. */
+/** The endpoint, the log, health and the meter show the same problems. */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class ProblemsTest {
@@ -117,6 +118,17 @@ class ProblemsTest {
                 .containsExactly(texts);
         assertThat(JsonPath.<String>read(health, "$.status")).isEqualTo("UP");
         assertThat(MetersTest.read(shop, "gossip_problems", "calls_fail")).isEqualTo(texts.length);
+        await().atMost(LIMIT)
+                .ignoreException(NoSuchElementException.class)
+                .until(
+                        () ->
+                                MetersTest.read(
+                                                shop,
+                                                "gossip_calls_failing",
+                                                "gossip_application=\"shop\",gossip_cluster=\""
+                                                        + node.cluster()
+                                                        + "\",gossip_service=\"stock")
+                                        == Math.min(1, texts.length));
     }
 
     private void register(String service, int port) {

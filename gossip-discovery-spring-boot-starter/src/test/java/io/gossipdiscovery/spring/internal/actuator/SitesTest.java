@@ -122,9 +122,9 @@ class SitesTest {
         awaitField("gossip", "$.sites.others[0].roundTripMillis", 80);
         assertThat(JsonPath.<Map<String, Object>>read(get("gossip"), "$.services"))
                 .containsOnlyKeys("orders", "shop");
-        awaitField("gossip/orders", "$.remote[0].reason", "STANDBY");
-        awaitField("gossip/orders--us", "$.instances.length()", 6);
-        awaitField("gossip/ledger--us", "$.state", "CALLABLE");
+        awaitField("gossip/services/orders", "$.remote[0].reason", "STANDBY");
+        awaitField("gossip/services/orders--us", "$.instances.length()", 6);
+        awaitField("gossip/services/ledger--us", "$.state", "CALLABLE");
         assertThat(get("gossip/targets")).contains("shop").doesNotContain("ledger");
         awaitMeter("gossip_instances", "up", 2);
         awaitMeter("gossip_site_imports", "us", 15);
@@ -145,7 +145,7 @@ class SitesTest {
         MissingServiceTracker called = shop.getBean(MissingServiceTracker.class);
         called.add("orders", Found.IN_OTHER_REGISTRY, Instant.now());
 
-        awaitField("gossip/orders", "$.state", "OTHER_REGISTRY");
+        awaitField("gossip/services/orders", "$.state", "OTHER_REGISTRY");
         awaitField("gossip", "$.sites.failovers", Map.of());
         awaitField("gossip", "$.sites.others[0].imports[1].leftOut", Map.of("STANDBY", 6));
         called.add("orders", Found.BY_GOSSIP, Instant.now());
@@ -157,7 +157,7 @@ class SitesTest {
         announce(State.DISCONNECTED, "us uses another key");
 
         awaitField("gossip?version=" + version, "$.sites.others[0].state", "DISCONNECTED");
-        awaitField("gossip/orders", "$.state", "NO_REPLY");
+        awaitField("gossip/services/orders", "$.state", "NO_REPLY");
         awaitField("health", "$.components.gossip.details.sites.us", "disconnected");
         awaitField(
                 "health",

@@ -18,6 +18,7 @@ import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.node.GossipNode;
+import io.micrometer.core.instrument.MeterRegistry;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,10 +46,13 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** When calls go to the address in {@code load-balancer.fallback}. No call is retried. */
+/**
+ * When calls go to the address in {@code load-balancer.fallback}. By default, no call is retried.
+ */
 @Tag("slow")
 @Tag("boot3")
 class FallbackCallsTest {
@@ -329,6 +333,32 @@ class FallbackCallsTest {
     }
 
     @Test
+    void theMetersCountTheEjectionTheRetryAndTheCallsThroughTheFallback() {
+        try (ConfigurableApplicationContext retrying =
+                APPLICATIONS.start(
+                        "caller",
+                        new Class<?>[] {Clients.class},
+                        "gossip.discovery.load-balancer.fallback=http://127.0.0.1:"
+                                + platform.instance.port(),
+                        "spring.cloud.loadbalancer.retry.enabled=false")) {
+            node(retrying).register(instance.withPort(1));
+            ToDoubleFunction<String> count =
+                    name ->
+                            retrying.getBean(MeterRegistry.class)
+                                    .get(name)
+                                    .tag("gossip.service", service)
+                                    .functionCounter()
+                                    .count();
+
+            assertThat(Stream.generate(() -> call(retrying)).limit(3)).containsOnly("platform");
+
+            await().atMost(LIMIT).until(() -> count.applyAsDouble("gossip.ejections") == 1);
+            assertThat(count.applyAsDouble("gossip.retries")).isEqualTo(1);
+            assertThat(count.applyAsDouble("gossip.fallback.calls")).isEqualTo(3);
+        }
+    }
+
+    @Test
     void aFilterCanRejectTheFallback() {
         assertThat(chosen("rejected")).isEqualTo("none");
     }
@@ -348,7 +378,11 @@ class FallbackCallsTest {
     }
 
     private String shownState(ConfigurableApplicationContext in) {
-        String url = "http://127.0.0.1:" + Applications.port(in) + "/actuator/gossip/" + service;
+        String url =
+                "http://127.0.0.1:"
+                        + Applications.port(in)
+                        + "/actuator/gossip/services/"
+                        + service;
         return JsonPath.read(
                 RestClient.create().get().uri(url).retrieve().body(String.class), "state");
     }

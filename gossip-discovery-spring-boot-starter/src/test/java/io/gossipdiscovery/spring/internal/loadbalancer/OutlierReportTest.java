@@ -112,7 +112,7 @@ class OutlierReportTest {
         DocumentContext report = get("gossip?version=" + version);
         assertThat(report.<List<String>>read("$.services." + service + "[*].state"))
                 .containsExactly("UP", "UP", "OUTLIER");
-        DocumentContext answer = get("gossip/" + service);
+        DocumentContext answer = get("gossip/services/" + service);
         assertThat(answer.<List<Boolean>>read("$.instances[*].callable")).containsOnly(true);
         assertThat(answer.<List<String>>read("$.calls[?(@.id == 'id-3')].why"))
                 .singleElement()
@@ -193,7 +193,7 @@ class OutlierReportTest {
         assertThat(why())
                 .matches(
                         "(\\d+) of its last \\1 calls took longer than 160 ms or timed out; on the others, 0 of 40");
-        assertThat(get("gossip/" + service).<List<String>>read("$.calls[*].state"))
+        assertThat(get("gossip/services/" + service).<List<String>>read("$.calls[*].state"))
                 .containsExactly("NORMAL", "NORMAL", "SLOW");
     }
 
@@ -214,7 +214,10 @@ class OutlierReportTest {
         call(10, call -> call.end(Outcome.SUCCESS, now + 40 * MILLI));
         call(3, this::fail);
 
-        assertThat(get("gossip/" + service).<List<Integer>>read("$.calls[*].failed").get(2))
+        assertThat(
+                        get("gossip/services/" + service)
+                                .<List<Integer>>read("$.calls[*].failed")
+                                .get(2))
                 .isPositive();
         assertThat(why()).isNull();
     }
@@ -243,7 +246,8 @@ class OutlierReportTest {
     }
 
     private @Nullable String why() {
-        List<String> reasons = get("gossip/" + service).read("$.calls[?(@.id == 'id-3')].why");
+        List<String> reasons =
+                get("gossip/services/" + service).read("$.calls[?(@.id == 'id-3')].why");
         return reasons.isEmpty() ? null : reasons.get(0);
     }
 

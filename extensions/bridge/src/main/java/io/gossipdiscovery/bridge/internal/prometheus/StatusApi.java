@@ -101,7 +101,9 @@ public record StatusApi(
         for (ProblemKind kind : ProblemKind.values()) {
             long count =
                     node.diagnostics().problems().stream().filter(it -> it.kind() == kind).count();
-            out.add("problems", count, "kind", label(kind));
+            if (kind.isMonitored()) {
+                out.add("problems", count, "kind", label(kind));
+            }
         }
         for (Site site : node.catalog().sites()) {
             out.add("site_links", site.workingLinks(), "gossip_site", site.name());

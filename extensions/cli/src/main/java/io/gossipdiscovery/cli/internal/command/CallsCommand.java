@@ -1,12 +1,11 @@
 package io.gossipdiscovery.cli.internal.command;
 
-import io.gossipdiscovery.cli.internal.ClusterCalls;
 import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterDiagnosis;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.internal.report.CallGraph;
 import io.gossipdiscovery.internal.report.CallGraph.Edge;
-import io.gossipdiscovery.internal.report.CallSurvey;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -16,6 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
         description = {
             "Lists which application calls which service, and whose calls fail.",
             "Only calls through the load balancer of this library are known.",
-            "The answer is no if most calls of an application to a service fail,",
+            "The answer is no if the latest calls of an application to a service fail,",
             "except with --mermaid. A status such as 404 is no failure."
         })
 final class CallsCommand extends ClusterCommand {
@@ -41,17 +41,23 @@ final class CallsCommand extends ClusterCommand {
     @Option(names = "--mermaid", description = "Print a Mermaid flowchart")
     private boolean isMermaid;
 
-    @Option(names = "--all", description = "Ask all nodes of a large cluster, instead of a sample")
+    @Option(
+            names = "--all",
+            description = "Ask each node of a large cluster directly, instead of a sample")
     private boolean asksAll;
 
     @Override
     Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
         ClusterView view = cluster.view();
-        ClusterCalls all =
-                ClusterCalls.of(
-                        cluster, view, asksAll ? Integer.MAX_VALUE : CallSurvey.SAMPLE_SIZE);
-        ClusterCalls calls = service.isEmpty() ? all : all.around(service);
-        CallGraph graph = calls.graph();
+        ClusterDiagnosis all =
+                asksAll
+                        ? ClusterDiagnosis.ofAllCalls(cluster, view)
+                        : ClusterDiagnosis.of(cluster, view);
+        ClusterDiagnosis calls = service.isEmpty() ? all : all.around(service);
+        CallGraph graph = calls.callGraph();
+        if (graph == null) {
+            return new Answer(true, calls, List.of()).with(calls, Set.of());
+        }
         if (!service.isEmpty()
                 && graph.edges().isEmpty()
                 && view.catalog().all(service).isEmpty()) {
@@ -59,10 +65,10 @@ final class CallsCommand extends ClusterCommand {
                             "No service is called " + service + ".",
                             service,
                             view.catalog().services())
-                    .with(calls);
+                    .with(calls, Set.of());
         }
         if (isMermaid) {
-            return new Answer(true, graph, mermaid(calls));
+            return new Answer(true, calls, mermaid(calls));
         }
         List<String> text =
                 new ArrayList<>(graph.edges().isEmpty() ? List.of() : table(graph).text());
@@ -73,10 +79,8 @@ final class CallsCommand extends ClusterCommand {
                             + graph.since().truncatedTo(ChronoUnit.SECONDS)
                             + ".");
         }
-        calls.problems().forEach(it -> text.add(it.text()));
         text.addAll(calls.faults());
-        text.addAll(calls.gaps());
-        return new Answer(graph.outages().isEmpty(), graph, text);
+        return new Answer(true, calls, text).with(calls, Set.of());
     }
 
     private static Table table(CallGraph graph) {
@@ -104,10 +108,10 @@ final class CallsCommand extends ClusterCommand {
         return table;
     }
 
-    private static List<String> mermaid(ClusterCalls calls) {
+    private static List<String> mermaid(ClusterDiagnosis calls) {
         List<String> lines = new ArrayList<>(List.of("flowchart LR"));
         Map<String, String> ids = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        for (Edge it : calls.graph().edges()) {
+        for (Edge it : calls.edges()) {
             String arrow = it.failingMembers() > 0 ? " -. failing .-> " : " --> ";
             lines.add("    " + node(it.caller(), ids) + arrow + node(it.service(), ids));
         }

@@ -1,16 +1,19 @@
 package io.gossipdiscovery.cli.internal.command;
 
-import io.gossipdiscovery.cli.internal.ClusterCalls;
 import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterDiagnosis;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.common.SimilarNames;
+import io.gossipdiscovery.model.ProblemKind;
 
 import picocli.CommandLine.ParentCommand;
 
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 /** A command that asks the cluster something, prints the answer and ends. */
 abstract class ClusterCommand implements Callable<Integer> {
@@ -25,22 +28,27 @@ abstract class ClusterCommand implements Callable<Integer> {
     public Integer call() throws ClusterClient.NoAnswerException, InterruptedException {
         Answer answer = ask(gossip.cluster());
         gossip.print(answer);
-        return answer.isYes() ? 0 : 1;
+        return !answer.isYes() ? 1 : answer.isCertain() ? 0 : Gossip.NO_ANSWER;
     }
 
     /**
      * The result of a command.
      *
      * @param isYes whether the command's check has passed, which gives exit code 0 rather than 1
+     * @param isCertain false if a yes rests on too few answers, which gives exit code 3
      * @param data the content of the JSON output, made of maps, lists, strings and numbers
      * @param text the lines of the text output
      */
-    record Answer(boolean isYes, Object data, List<String> text) {
+    record Answer(boolean isYes, boolean isCertain, Object data, List<String> text) {
         /**
          * Maximum number of names printed in one list. The rest are summarized, as in "and 7
          * others".
          */
         private static final int MAX_NAMES = 5;
+
+        Answer(boolean isYes, Object data, List<String> text) {
+            this(isYes, true, data, text);
+        }
 
         /**
          * Returns a copy with a line for each problem. If there is any, the command's check counts
@@ -52,12 +60,22 @@ abstract class ClusterCommand implements Callable<Integer> {
             return new Answer(isYes && problems.isEmpty(), data, lines);
         }
 
-        /** Returns a copy that reports the failing calls as problems, and says what is unknown. */
-        Answer with(ClusterCalls calls) {
-            Answer answer = with(calls.problems());
-            List<String> lines = new ArrayList<>(answer.text);
-            lines.addAll(calls.gaps());
-            return new Answer(answer.isYes, data, lines);
+        /**
+         * Returns a copy that ends with a diagnosis. The answer is no if calls fail, or if there is
+         * a problem of one of the given kinds.
+         */
+        Answer with(ClusterDiagnosis found, Set<ProblemKind> kinds) {
+            List<Problem> problems = found.diagnosis();
+            return new Answer(
+                    isYes
+                            && problems.stream()
+                                    .allMatch(
+                                            it ->
+                                                    it.affected().isEmpty()
+                                                            && !kinds.contains(it.kind())),
+                    problems.stream().noneMatch(it -> it.kind() == ProblemKind.CALLS_UNKNOWN),
+                    data,
+                    Stream.of(text, found.lines(), found.gaps()).flatMap(List::stream).toList());
         }
 
         /** Creates an answer whose text and JSON output contain the same lines. */

@@ -2,6 +2,7 @@ package io.gossipdiscovery.cli.internal.command;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterDiagnosis;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.RecentlyTerminatedInstances;
 import io.gossipdiscovery.internal.client.NodeClient;
@@ -80,6 +81,7 @@ final class DebugCommand extends ClusterCommand {
                 "services",
                 ServicesCommand.listAll(
                         view.catalog(), recentlyTerminated, recentlyTerminated.services(view)));
+        parts.put("diagnosis", diagnose(cluster, view));
         Catalog catalog = view.catalog();
         if (!catalog.sites().isEmpty()) {
             parts.put("sites", SitesCommand.list(view, catalog.sites()));
@@ -98,6 +100,19 @@ final class DebugCommand extends ClusterCommand {
         cluster.ask(view.live(), DebugCommand::describe)
                 .forEach((node, lines) -> parts.put("node " + node, Answer.of(lines)));
         return parts;
+    }
+
+    /**
+     * The file is needed most when a node does not work, so it is also written without this part.
+     */
+    private static Answer diagnose(ClusterClient cluster, ClusterView view)
+            throws InterruptedException {
+        try {
+            ClusterDiagnosis found = ClusterDiagnosis.of(cluster, view);
+            return new Answer(true, found, found.lines());
+        } catch (ClusterClient.NoAnswerException e) {
+            return Answer.of(List.of(String.valueOf(e.getMessage())));
+        }
     }
 
     /** Returns a node's history of itself, followed by its settings, health and counters. */

@@ -47,7 +47,7 @@ import java.util.regex.Pattern;
             "0:yes: the fact holds, or the list is complete",
             "1:no, or not before the timeout",
             "2:wrong usage",
-            "3:no node answered"
+            "3:unknown: no node answered, or none of some application"
         },
         footer = {
             "",
@@ -75,7 +75,7 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
     static final String KEY_VARIABLE = ClusterClient.KEY_VARIABLE;
 
     private static final int WRONG_USAGE = 2;
-    private static final int NO_ANSWER = 3;
+    static final int NO_ANSWER = 3;
     private static final Gson JSON =
             new GsonBuilder()
                     .disableHtmlEscaping()

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.cli.internal.command;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.cli.internal.ClusterCalls;
 import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterDiagnosis;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.RecentlyTerminatedInstances;
 import io.gossipdiscovery.cli.internal.Table;
@@ -40,18 +40,18 @@ final class ServiceExplanation {
     /** The instances that would get calls, but to which a caller could not connect. */
     private final List<Instance> unreachable;
 
-    private final ClusterCalls calls;
+    private final ClusterDiagnosis calls;
 
     ServiceExplanation(
             ClusterClient cluster,
             ClusterView view,
             RecentlyTerminatedInstances recentlyTerminated,
             String service)
-            throws InterruptedException {
+            throws ClusterClient.NoAnswerException, InterruptedException {
         this.service = service;
         this.view = view;
         this.recentlyTerminated = recentlyTerminated;
-        calls = ClusterCalls.of(cluster, view).around(service);
+        calls = ClusterDiagnosis.of(cluster, view).around(service);
         ReadOnlyRequest.Selections request = new ReadOnlyRequest.Selections(Optional.of(service));
         selections =
                 cluster.ask(
@@ -95,14 +95,11 @@ final class ServiceExplanation {
         Table table =
                 ServicesCommand.table(view.catalog(), recentlyTerminated, List.of(service), true);
 
-        List<String> text = new ArrayList<>();
-        calls.problems().forEach(it -> text.add(it.text()));
-        text.addAll(headline(without));
-        ClusterView.failoverText(view.catalog(), service).ifPresent(text::add);
+        List<String> text = new ArrayList<>(headline(without));
         text.addAll(table.text());
         text.addAll(calls.faults());
         text.addAll(advice(isYes));
-        text.addAll(calls.gaps());
+
         if (!silent.isEmpty()) {
             text.add("Not checked, because they do not answer: " + Answer.names(silent));
         }
@@ -112,8 +109,8 @@ final class ServiceExplanation {
         data.put("nodesWithoutInstance", without);
         data.put("unreachable", unreachable.stream().map(Instance::id).toList());
         data.put("notAnswering", silent);
-        data.put("outages", calls.graph().outages());
-        return new Answer(isYes && calls.problems().isEmpty(), data, text);
+        data.put("diagnosis", calls.diagnosis());
+        return new Answer(isYes, data, text).with(calls, Set.of());
     }
 
     private boolean hasReachable(List<CatalogEntry> selection) {
@@ -121,21 +118,11 @@ final class ServiceExplanation {
     }
 
     private List<String> headline(List<String> without) {
-        if (!selections.isEmpty() && without.size() == selections.size()) {
-            boolean isDown = ClusterView.isDown(view.catalog(), service);
-            String text = isDown ? ClusterView.downText(view.catalog(), service) : service;
-            return List.of(
-                    view.catalog().select(service).isLastResort()
-                            ? "No instance of "
-                                    + service
-                                    + " is confirmed to be running. Calls go to the last known ones."
-                            : "Nobody can call " + text + ".");
-        }
         String count =
                 "%d of %d nodes would call %s."
                         .formatted(
                                 selections.size() - without.size(), view.shared().size(), service);
-        return without.isEmpty()
+        return without.isEmpty() || without.size() == selections.size()
                 ? List.of(count)
                 : List.of(
                         count, "No instance to call for " + Answer.names(without) + ". See: reach");
@@ -150,9 +137,7 @@ final class ServiceExplanation {
         }
         if (!unreachable.isEmpty()) {
             text.add("Check the registered host and port, the firewalls and the certificate.");
-        } else if (!calls.problems().isEmpty()) {
-            text.add("See: calls " + calls.problems().get(0).subject());
-        } else if (isYes) {
+        } else if (isYes && calls.diagnosis().isEmpty()) {
             text.add(
                     "If one application does not reach it, open /actuator/gossip there. It shows"
                             + " that application's filters and failed calls.");

@@ -4,16 +4,15 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Selection;
-import io.gossipdiscovery.cli.internal.ClusterCalls;
 import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterDiagnosis;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.RecentlyTerminatedInstances;
 import io.gossipdiscovery.cli.internal.Table;
-import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.internal.report.Diagnoser;
 import io.gossipdiscovery.internal.report.TerminatedInstance;
-import io.gossipdiscovery.internal.report.TerminatedInstance.Cause;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.ServiceLane;
@@ -30,7 +29,7 @@ import java.util.SortedSet;
 @Command(
         name = "services",
         description = {
-            "Lists services and their instances, and says why an instance gets no calls.",
+            "Lists services and their instances, and says what is wrong in the cluster.",
             "The answer is no if a service that existed in the last hour is down,",
             "if calls to one fail, or if a bridge is full or keeps instances that may have ended.",
             "With a name, the answer is yes if callers can use at least one instance,",
@@ -41,12 +40,11 @@ final class ServicesCommand extends ClusterCommand {
     /** Maximum number of recently stopped instances that are listed for a service. */
     private static final int MAX_TERMINATED = 5;
 
-    /**
-     * The kinds of cluster problem that are printed with the list of services, because they mean
-     * that the list may be incomplete or out of date.
-     */
-    private static final Set<ProblemKind> PROBLEMS =
+    /** The kinds of problems that make the answer no, even if no call fails. */
+    static final Set<ProblemKind> PROBLEMS =
             Set.of(
+                    ProblemKind.NO_INSTANCE,
+                    ProblemKind.FAILOVER,
                     ProblemKind.LAST_RESORT,
                     ProblemKind.BRIDGE_SELF_PRESERVATION,
                     ProblemKind.BRIDGE_FULL);
@@ -63,8 +61,7 @@ final class ServicesCommand extends ClusterCommand {
         SortedSet<String> known = recentlyTerminated.services(view);
         if (service.isEmpty()) {
             return listAll(catalog, recentlyTerminated, known)
-                    .with(view.problems(PROBLEMS::contains))
-                    .with(ClusterCalls.of(cluster, view));
+                    .with(ClusterDiagnosis.of(cluster, view), PROBLEMS);
         }
         if (!known.contains(service)
                 && catalog.all(service).isEmpty()
@@ -74,9 +71,9 @@ final class ServicesCommand extends ClusterCommand {
         }
         String name = known.contains(service) ? known.tailSet(service).first() : service;
         Answer list = list(catalog, recentlyTerminated, List.of(name), true);
-        boolean isCalled = ClusterView.isCalledHere(catalog.select(service));
+        boolean isCalled = !ClusterView.replying(catalog.select(service)).isEmpty();
         return new Answer(isCalled, list.data(), list.text())
-                .with(ClusterCalls.of(cluster, view).around(name));
+                .with(ClusterDiagnosis.of(cluster, view).around(name), PROBLEMS);
     }
 
     /**
@@ -100,12 +97,11 @@ final class ServicesCommand extends ClusterCommand {
         if (!catalog.sites().isEmpty()) {
             text.add("Instances of other sites are not listed. See: sites");
         }
-        return new Answer(list.isYes(), list.data(), text);
+        return new Answer(true, list.data(), text);
     }
 
     /**
-     * Lists the instances of the given services. The command succeeds if none of the services is
-     * down.
+     * Lists the instances of the given services.
      *
      * @param isNamed whether the user has asked for these services only
      */
@@ -129,13 +125,7 @@ final class ServicesCommand extends ClusterCommand {
                                                         entries);
                                             }
                                         }));
-        List<String> down =
-                services.stream().filter(it -> ClusterView.isDown(catalog, it)).toList();
-        List<String> text = new ArrayList<>(table.text());
-        down.forEach(service -> text.add(ClusterView.downText(catalog, service)));
-        services.forEach(
-                service -> ClusterView.failoverText(catalog, service).ifPresent(text::add));
-        return new Answer(down.isEmpty(), table.data(), text);
+        return new Answer(true, table.data(), table.text());
     }
 
     /**
@@ -166,10 +156,12 @@ final class ServicesCommand extends ClusterCommand {
                         ClusterView.status(it),
                         called(selection, it));
             }
-            boolean isDown = ClusterView.isDown(catalog, service);
-            recentlyTerminated.ofService(service).stream()
-                    .filter(it -> isDown || hasCrashed(it, entries))
-                    .limit(MAX_TERMINATED)
+            List<TerminatedInstance> ended = recentlyTerminated.ofService(service);
+            if (Diagnoser.isHealthy(catalog.all(service))) {
+                ended = TerminatedInstance.dead(ended, entries);
+            }
+            ended.stream()
+                    .skip(Math.max(0, ended.size() - MAX_TERMINATED))
                     .filter(
                             it ->
                                     entries.stream()
@@ -206,17 +198,6 @@ final class ServicesCommand extends ClusterCommand {
                             ? "only by marked requests"
                             : called(selection, it));
         }
-    }
-
-    /** An instance counts as restarted if another one has its address or that of its node. */
-    private static boolean hasCrashed(TerminatedInstance gone, List<CatalogEntry> present) {
-        return (gone.cause() == Cause.DIED || gone.cause() == Cause.REPLACED)
-                && present.stream()
-                        .noneMatch(
-                                it ->
-                                        it.node().address().equals(gone.node().address())
-                                                || Target.of(it.instance())
-                                                        .equals(Target.of(gone.instance())));
     }
 
     private static String where(CatalogEntry entry) {

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -82,10 +83,9 @@ class CallsCommandTest {
         assertThat(result.out())
                 .containsPattern("orders +1 +stock +\\d+ +\\d+ +40 ms +2\\S+Z +failing")
                 .containsPattern("shop +1 +cart +\\d+ +0 +40 ms +2\\S+Z\\R")
-                .contains("stock at 10.0.0.1:80, called by orders: most calls to it fail.")
-                .containsSubsequence(
-                        "Calls to stock fail. This affects orders, and further up shop.",
-                        "Calls to orders fail.");
+                .containsOnlyOnce(" fail. ")
+                .contains(
+                        "Calls to stock fail. This affects orders, whose calls ended with an error. Further up, calls from shop fail too.");
     }
 
     @Test
@@ -105,15 +105,15 @@ class CallsCommandTest {
         JsonObject graph =
                 JsonParser.parseString(cluster.run("calls", "--json").out()).getAsJsonObject();
 
-        assertThat(graph.getAsJsonArray("edges")).hasSize(4);
+        assertThat(graph.getAsJsonObject("callGraph").getAsJsonArray("edges")).hasSize(4);
         assertThat(
-                        graph.getAsJsonArray("outages")
+                        graph.getAsJsonArray("diagnosis")
                                 .get(0)
                                 .getAsJsonObject()
-                                .get("service")
+                                .get("subject")
                                 .getAsString())
                 .isEqualTo("stock");
-        assertThat(graph.get("since").getAsString()).endsWith("Z");
+        assertThat(graph.getAsJsonObject("callGraph").get("since").getAsString()).endsWith("Z");
     }
 
     @Test
@@ -134,7 +134,8 @@ class CallsCommandTest {
                 "services stock",
                 "services shop",
                 "explain stock",
-                "explain orders"
+                "explain orders",
+                "calls --all"
             })
     void otherCommandsReportFailingCalls(String command) {
         Result result = cluster.run(command.split(" "));
@@ -144,6 +145,19 @@ class CallsCommandTest {
                 .first()
                 .asString()
                 .startsWith("Calls to stock fail.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"services", "calls"})
+    void aForwardedPortIsEnoughToLearnOfAnOutage(String command) throws IOException {
+        try (Relay relay = new Relay(cluster.address(2))) {
+            Result result = cluster.run(command, "--seed", relay.address());
+
+            assertThat(result.code()).isOne();
+            assertThat(result.out())
+                    .contains("Calls to stock fail.")
+                    .doesNotContain("may be missing");
+        }
     }
 
     @ParameterizedTest

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** A problem that one node announces changes the exit code of commands that ask another node. */
 class ExitCodesTest {
@@ -48,6 +49,20 @@ class ExitCodesTest {
         awaitProblems(0);
         assertThat(cluster.run("members").code()).isZero();
         assertThat(cluster.run("services").code()).isZero();
+    }
+
+    @Test
+    void anApplicationOfWhichNoMemberAnswersLeavesTheAnswerOpen() {
+        CompletableFuture<byte[]> never = new CompletableFuture<>();
+        cluster.start("stock", "")
+                .messaging()
+                .respond("gossip-discovery.calls", query -> never.join());
+
+        Result result = cluster.run("services");
+        never.complete(null);
+
+        assertThat(result.out()).contains("The calls of stock are unknown.");
+        assertThat(result.code()).isEqualTo(3);
     }
 
     @Test

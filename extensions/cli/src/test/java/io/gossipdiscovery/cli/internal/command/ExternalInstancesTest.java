@@ -31,7 +31,7 @@ class ExternalInstancesTest {
 
             Result services = cluster.run("services");
             assertThat(services.code()).isEqualTo(1);
-            assertThat(services.out()).contains("db: 0 up");
+            assertThat(services.out()).contains("db has no instance");
             assertThat(cluster.run("explain", "db-1").out()).contains("was deregistered");
         }
     }

@@ -4,29 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
 
-import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.cli.internal.RecentlyTerminatedInstances;
-import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
-import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.model.MemberStatus;
-import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.model.NodeMetadata;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Two services are down. The only vets has crashed, and customers has taken its address. The only
@@ -66,10 +54,12 @@ class OutageTest {
         assertThat(services.out())
                 .containsPattern("vets +vets-3 +127.0.0.1:8003 +dead .* no: it died at 2")
                 .containsPattern("visits +visits-2 +127.0.0.1:8002 +left .* no: it was stopped")
-                .contains("vets: 0 up", "visits: 0 up")
-                .doesNotContain("customers: 0 up");
+                .contains("vets has no instance (since 2", "The last one, visits-2, was stopped.")
+                .doesNotContain("customers has no");
         assertThat(run("services customers").code()).isZero();
-        assertThat(run("services VETS").out()).contains("vets: 0 up").doesNotContain("visits");
+        assertThat(run("services VETS").out())
+                .contains("vets has no instance")
+                .doesNotContain("visits");
         assertThat(JsonParser.parseString(run("services --json").out()).getAsJsonArray())
                 .extracting(it -> it.getAsJsonObject().get("status").getAsString())
                 .containsExactly("up", "up", "dead", "left");
@@ -87,7 +77,9 @@ class OutageTest {
     void aServiceThatIsDownIsExplained() {
         Result vets = run("explain vets");
         assertThat(vets.code()).isEqualTo(1);
-        assertThat(vets.out()).startsWith("Nobody can call vets: 0 up").contains("it died at");
+        assertThat(vets.out())
+                .startsWith("0 of 2 nodes would call vets")
+                .contains("it died at", "vets has no instance");
 
         Result customers = run("explain customers");
         assertThat(customers.code()).isZero();
@@ -103,36 +95,6 @@ class OutageTest {
                 .startsWith("vets-3 (" + reused + ") died at")
                 .contains("customers-4 has its address now", "declared dead by")
                 .doesNotContain("replaced an earlier process");
-    }
-
-    @Test
-    void aServiceIsDownIfNoInstanceReplies() {
-        Catalog catalog =
-                new CatalogKeeper()
-                        .update(
-                                List.of(
-                                        member(1, "cart", MemberStatus.SUSPECT),
-                                        member(2, "cart", MemberStatus.ALIVE),
-                                        member(3, "stock", MemberStatus.SUSPECT)),
-                                0);
-
-        Answer answer =
-                ServicesCommand.listAll(
-                        catalog, new RecentlyTerminatedInstances(List.of()), catalog.services());
-
-        assertThat(answer.isYes()).isFalse();
-        assertThat(answer.text())
-                .endsWith("stock: 0 up, no instance replies")
-                .noneMatch(line -> line.startsWith("cart:"));
-    }
-
-    private static Member member(int number, String service, MemberStatus status) {
-        Instance instance = Instance.of(service, service + "-" + number, "10.0.0." + number, 8080);
-        return new Member(
-                new NodeId(Address.parse(instance.host() + ":7946"), 1),
-                status,
-                0,
-                Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(instance))));
     }
 
     @Test
@@ -172,7 +134,7 @@ class OutageTest {
             Result down = other.run("explain", "stock");
             assertThat(down.code()).isEqualTo(1);
             assertThat(down.out())
-                    .startsWith("Nobody can call stock: 0 up")
+                    .startsWith("0 of 2 nodes would call stock")
                     .containsPattern("stock-2 .* down .* no: it reports that it is unhealthy");
         }
     }

@@ -91,11 +91,15 @@ class SitesCommandTest {
         orders.deregister(own);
         TestCluster.await(() -> link.catalog().all("orders").isEmpty());
         String failover = "orders: none here, all calls go to us";
-        assertResult(cluster.run("services"), 1, "orders: 0 up here", failover);
+        assertResult(cluster.run("services"), 1, "orders fails over to us");
         assertResult(cluster.run("sites"), 0, failover);
         assertResult(cluster.run("sites", "--json"), 0, "\"shares\":{\"orders\":1.0");
-        assertResult(cluster.run("services", "orders"), 1, failover);
-        assertResult(cluster.run("explain", "orders"), 0, "2 of 2 nodes would call", failover);
+        assertResult(cluster.run("services", "orders"), 1, "orders fails over to us");
+        assertResult(
+                cluster.run("explain", "orders"),
+                0,
+                "2 of 2 nodes would call",
+                "orders fails over to us");
         assertResult(cluster.run("explain", "orders-1"), 1, "was deregistered");
         assertResult(
                 cluster.run("wait", "orders", "--timeout", "0"), 1, "No node knows an instance");
@@ -103,7 +107,7 @@ class SitesCommandTest {
         assertResult(cluster.run("wait", "ledger--us", "--instances", "5"), 0, "2 of 2 nodes");
 
         announce(State.DISCONNECTED, "");
-        assertResult(cluster.run("explain", "orders"), 1, failover + " as a last resort");
+        assertResult(cluster.run("explain", "orders"), 1, "Those in us are only a last resort.");
     }
 
     @Test

@@ -19,7 +19,6 @@ export interface CallGraph {
     missing: Missing[];
     since: Instant;
     edges: Edge[];
-    outages: Outage[];
 }
 
 export type Cause =
@@ -44,6 +43,7 @@ export interface ClusterDescriptor {
     counters?: Record<string, number>;
     calls: FiguresDescriptor[];
     settings?: SettingsComparison;
+    diagnosis?: Problem[];
     callGraph?: CallGraph;
 }
 
@@ -135,8 +135,7 @@ export type FailureEvidence =
     | 'CONNECTION_REFUSED';
 
 export interface FaultyInstance {
-    host: string;
-    port: number;
+    instance: string;
     fault: InstanceFault;
     why: string;
 }
@@ -301,23 +300,23 @@ export interface Missing {
     gap: Gap;
 }
 
-export interface Outage {
-    service: string;
-    callers: string[];
-    indirectCallers: string[];
-    detail: string;
-}
-
 export interface Problem {
     kind: ProblemKind;
     subject: string;
     affectsCalls: boolean;
     summary: string;
     detail: string;
+    since?: Instant;
+    services: string[];
+    affected: string[];
 }
 
 export type ProblemKind =
+    | 'NODE_IMPAIRED'
+    | 'CALLER_FAILS'
     | 'CALLS_FAIL'
+    | 'CALLS_SLOW'
+    | 'FAILOVER'
     | 'FALLBACK'
     | 'LAST_RESORT'
     | 'SITE_IMPAIRED'
@@ -325,7 +324,12 @@ export type ProblemKind =
     | 'TCP_BLOCKED'
     | 'BRIDGE_SELF_PRESERVATION'
     | 'BRIDGE_FULL'
-    | 'BRIDGE_OPEN';
+    | 'INSTANCES_AVOIDED'
+    | 'INSTANCES_LOST'
+    | 'CALLS_UNKNOWN'
+    | 'VIEWS_DIFFER'
+    | 'BRIDGE_OPEN'
+    | 'NO_INSTANCE';
 
 export interface RegistrarDescriptor {
     name: string;

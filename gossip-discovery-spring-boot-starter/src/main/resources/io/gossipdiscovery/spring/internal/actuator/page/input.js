@@ -85,7 +85,7 @@ export function clicked(event) {
  * @param {HTMLElement} link
  */
 function openJson(link) {
-    const json = JSON.stringify({ ...page.report, callGraph: page.callGraph }, null, 2);
+    const json = JSON.stringify(page.report, null, 2);
     link.setAttribute('href', URL.createObjectURL(new Blob([json], { type: 'application/json' })));
 }
 

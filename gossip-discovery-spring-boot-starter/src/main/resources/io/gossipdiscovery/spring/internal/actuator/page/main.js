@@ -2,7 +2,7 @@
 
 import { clicked, fieldChanged, keyPressed, pointerMoved, showHint } from './input.js';
 import { draw, page, readLocation } from './page.js';
-import { pollCalls, refresh } from './refresh.js';
+import { refresh } from './refresh.js';
 
 document.addEventListener('click', clicked);
 document.addEventListener('keydown', keyPressed);
@@ -17,4 +17,4 @@ addEventListener('popstate', () => {
 });
 document.getElementById('blocked')?.remove();
 draw();
-refresh().then(pollCalls);
+refresh();

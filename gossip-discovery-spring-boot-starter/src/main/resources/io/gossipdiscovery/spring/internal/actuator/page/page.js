@@ -4,7 +4,8 @@ import { searchAbsent } from './facts/absent.js';
 import { labelOf } from './facts/cluster.js';
 import { listEntries } from './facts/history.js';
 import { findRollouts } from './facts/rollouts.js';
-import { search } from './facts/search.js';
+import { problemsOf, search } from './facts/search.js';
+import { gapsText } from './facts/call-graph.js';
 import { searchSites } from './facts/sites.js';
 import { clockWithSeconds } from './facts/text.js';
 import { element } from './lib/dom.js';
@@ -13,12 +14,11 @@ import { elementUnderPointer } from './pointer.js';
 import { drawCalledLess } from './sections/called-less.js';
 import { drawComparison } from './sections/compare.js';
 import { drawCounts } from './sections/counts.js';
-import { drawFailingCalls } from './sections/failing-calls.js';
 import { drawLastHour } from './sections/last-hour.js';
 import { drawNotCalled } from './sections/not-called.js';
 import { drawPanel } from './sections/panel.js';
-import { drawProblems, searchProblems } from './sections/problems.js';
-import { drawSentence } from './sections/sentence.js';
+import { drawProblems } from './sections/problems.js';
+import { drawSentence, findSentence } from './sections/sentence.js';
 import { drawServicePanel } from './sections/service-panel.js';
 import { drawServices, drawTooltip, layoutFor } from './sections/services.js';
 import { drawSites } from './sections/sites.js';
@@ -114,7 +114,8 @@ export function createView() {
     const absent = findAbsent(cluster, query);
     const sites = findSites(cluster, query);
     const rollouts = findRollouts(cluster, instances, now);
-    const found = new Set([...instances.map(it => it.service), ...absent.map(it => it.name)].map(it => it.toLowerCase()));
+    const named = [...absent, ...sites, ...sites.flatMap(site => site.imports)].map(it => it.name);
+    const names = [...instances.flatMap(it => [it.service, it.node]), ...named];
     if (!page.layout || !page.isPointerOverTiles) {
         page.layout = layoutFor(instances, absent);
     }
@@ -127,10 +128,9 @@ export function createView() {
         instances,
         absent,
         sites,
-        problems: query ? searchProblems(report.problems, { instances, absent, sites }) : report.problems,
-        outages: (page.callGraph?.outages ?? []).filter(it => !query || found.has(it.service.toLowerCase())),
+        problems: query ? problemsOf(report.diagnosis, names) : report.diagnosis,
         rollouts,
-        entries: listEntries(cluster, query ? { instances, absent } : undefined, rollouts, now),
+        entries: listEntries(cluster, query ? { instances, absent } : undefined, rollouts, report.diagnosis, now),
     };
 }
 
@@ -162,15 +162,17 @@ function drawPage(view) {
     const hasPanel = Boolean(view.shown || view.service);
     const isCovered = hasPanel && matchMedia('(max-width: 735px)').matches;
     const hasServices = view.instances.length + view.absent.length > 0;
+    const sentence = findSentence(view);
+    const gaps = view.report.callGraph && gapsText(view.report.callGraph);
     const classes = ['left', isNarrow && 'narrow', hasPanel && 'beside-panel'];
     return html`
         <div class=${classes.filter(Boolean).join(' ')} inert=${isCovered}>
             ${drawHeader(view)}
             <main>
-                ${drawSentence(view)}
+                ${drawSentence(sentence)}
                 ${drawCounts(view)}
-                ${drawFailingCalls(view)}
-                ${drawProblems(view)}
+                ${drawProblems(view, sentence.problem)}
+                ${gaps && html`<p class="soft gaps">${gaps}</p>`}
                 ${hasServices && drawServices(view)}
                 ${drawSites(view)}
                 ${hasServices && html`

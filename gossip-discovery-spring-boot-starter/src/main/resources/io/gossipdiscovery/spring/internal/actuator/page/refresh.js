@@ -15,12 +15,6 @@ const TIMEOUT = 5 * SECOND;
 /** An open explanation is read again after this time, or if something has changed. */
 const EXPLANATION_AGE = 5 * SECOND;
 
-/** The node asks the members for their calls every three seconds at most. */
-const CALLS_INTERVAL = 2 * SECOND;
-
-/** If the calls cannot be read, the page keeps the last ones for this time. */
-const CALLS_AGE = 15 * SECOND;
-
 /** @type {number | undefined} */
 let timer;
 
@@ -57,8 +51,8 @@ export async function refresh() {
         // Polling resumes when the page becomes visible again.
         return;
     }
-    const version = page.report?.version;
-    const answer = await askReport(version ? `?version=${encodeURIComponent(version)}` : '').catch(
+    const version = page.report?.version ?? '';
+    const answer = await askReport(`?calls=true&version=${encodeURIComponent(version)}`).catch(
         /** @param {Error} error */ error => error,
     );
     clearTimeout(timer);
@@ -74,40 +68,21 @@ export async function refresh() {
 }
 
 /**
- * Merges a response into the page state. A response without members only updates the statistics of this node and its
- * calls.
+ * Merges a response into the page state. A response without members only updates the statistics, the calls and the
+ * diagnosis.
  *
  * @param {ClusterDescriptor} answer
  */
 function receive(answer) {
     const sites = answer.members ? answer.sites : page.report?.sites;
-    const report = /** @type {Report} */ ({ ...page.report, ...answer, sites }); // the first answer has all fields
-    const cluster = answer.members || page.cluster?.hasNewcomers ? readCluster(report, page.callGraph) : page.cluster;
+    const { callGraph } = answer;
+    const report = /** @type {Report} */ ({ ...page.report, ...answer, sites, callGraph }); // the first answer has all fields
+    const hasOtherFaults = faultsVersion(callGraph) !== faultsVersion(page.report?.callGraph);
+    const cluster = answer.members || hasOtherFaults || page.cluster?.hasNewcomers ? readCluster(report) : page.cluster;
     if (cluster) {
         setCalls(cluster, answer.calls);
     }
     change({ report, cluster, receivedAt: performance.now(), failedSince: undefined, failure: '' });
-}
-
-/** The calls have a request of their own, because it may wait for a slow member. */
-async function refreshCalls() {
-    const version = page.report?.version;
-    if (version && !document.hidden) {
-        const answer = await askReport(`?calls=true&version=${encodeURIComponent(version)}`).catch(() => undefined);
-        const { report } = page;
-        const isRecent = nodeTime() - Date.parse(page.callGraph?.time ?? '') < CALLS_AGE;
-        const callGraph = answer?.callGraph ?? (isRecent ? page.callGraph : undefined);
-        if (report && faultsVersion(callGraph) !== faultsVersion(page.callGraph)) {
-            page.cluster = readCluster(report, callGraph);
-            setCalls(page.cluster, report.calls);
-        }
-        change({ callGraph, areCallsUnknown: !callGraph });
-    }
-}
-
-/** Reads the calls of all members again and again. */
-export function pollCalls() {
-    refreshCalls().finally(() => setTimeout(pollCalls, CALLS_INTERVAL));
 }
 
 /** Reads the open explanation again if it is old, and draws the page with it. */
@@ -127,7 +102,7 @@ export async function refreshExplanation() {
     page.explanation = { ...request, answer: last?.answer };
     if (address) {
         // If this fails, the last answer stays, and the next refresh says that this node does not answer.
-        const answer = await askExplanation(`/${encodeURIComponent(address)}`).catch(() => last?.answer);
+        const answer = await askExplanation(`/members/${encodeURIComponent(address)}`).catch(() => last?.answer);
         page.explanation = { ...request, answer };
         draw();
     }

@@ -4,7 +4,7 @@ import type * as json from './endpoint.js';
 
 /** An answer of the endpoint, completed with the fields that only an earlier answer had. */
 export type Report = json.ClusterDescriptor &
-    Required<Pick<json.ClusterDescriptor, 'members' | 'services' | 'absent' | 'events'>>;
+    Required<Pick<json.ClusterDescriptor, 'members' | 'services' | 'absent' | 'events' | 'diagnosis'>>;
 
 export interface Member extends Omit<json.MemberDescriptor, 'started' | 'since' | 'disagreesSince'> {
     started: number;
@@ -35,8 +35,6 @@ export interface Instance extends Omit<json.InstanceDescriptor, 'since' | 'state
 
 export interface ReportedFault extends json.FaultyInstance {
     caller: string;
-    service: string;
-    lastCall: number;
 }
 
 /** The calls of this application to one instance. */
@@ -117,6 +115,7 @@ export interface Sentence {
     fact: string | Drawing;
     effect?: string | Drawing;
     isAlarm?: boolean; // whether calls fail, or are likely to
+    problem?: json.Problem; // the one that it tells
 }
 
 /** An observation that led to the status of a member. */
@@ -176,8 +175,6 @@ export interface Page {
     query: string;
     shown: string; // the member in the panel
     service: string; // the service in the panel. At most one of the two is set
-    callGraph?: json.CallGraph; // absent until the members have answered
-    areCallsUnknown?: boolean; // whether the node has failed to ask them
     report?: Report; // the latest answer of the endpoint
     cluster?: Cluster;
     receivedAt: number; // when the answer came, on the clock of the browser
@@ -202,7 +199,6 @@ export interface View extends Page {
     absent: AbsentService[]; // those that match the query
     sites: json.SiteDescriptor[]; // those that match the query, with the imports that do
     problems: json.Problem[]; // those of the services, sites and members that match the query
-    outages: json.Outage[]; // those of the services that match the query
     rollouts: Rollout[];
     entries: Entry[];
 }

@@ -34,9 +34,8 @@ export function whoIsAffected(it, cluster, calls) {
     const failover = cluster.failovers.get(it.service);
     if (failover) {
         texts.splice(0, 1, `${it.service} fails over. ${failoverState(failover).text}.`);
-    } else if (left === 0) {
-        const elsewhere = callable(all).length;
-        texts.push(elsewhere ? `Calls go to ${elsewhere} in other zones.` : 'Calls to it fail.');
+    } else if (left === 0 && callable(all).length) {
+        texts.push(`Calls go to ${callable(all).length} in other zones.`);
     }
     if (calls) {
         const last = clockWithSeconds(Date.parse(calls.last));

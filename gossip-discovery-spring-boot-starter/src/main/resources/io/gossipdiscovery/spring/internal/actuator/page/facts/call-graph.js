@@ -1,4 +1,4 @@
-/* Who calls whom in the whole cluster. The node has merged the figures, and sorted the outages by their likely cause. */
+/* Who calls whom in the whole cluster. The node has merged the figures. */
 
 import { clock, countOf, duration, exactDuration, HOUR, listOf, SECOND } from './text.js';
 
@@ -10,8 +10,6 @@ const WINDOW_SECONDS = 30;
 
 /** Fewer calls are given as numbers, because a percentage of them would mislead. */
 export const MIN_CALLS_FOR_PERCENTAGE = 20;
-
-export const UNKNOWN_CALLS = 'The calls of other applications are unknown, because this node could not ask for them.';
 
 /** @type {Record<Gap, string>} */
 const GAPS = {
@@ -36,12 +34,9 @@ export function isSameName(a, b) {
  * @param {CallGraph} [graph]
  */
 export function setFaults(instances, graph) {
-    const byAddress = Map.groupBy(listFaults(graph), it => `${it.service.toLowerCase()} ${it.host} ${it.port}`);
+    const byName = Map.groupBy(listFaults(graph), it => it.instance);
     for (const it of instances) {
-        // A caller that has not called since this process started knows only its predecessor.
-        it.faults = (byAddress.get(`${it.service.toLowerCase()} ${it.host} ${it.port}`) ?? []).filter(
-            fault => fault.lastCall > it.started,
-        );
+        it.faults = byName.get(it.name) ?? [];
         if (it.state === 'UP' && it.faults.some(({ fault }) => fault !== 'SLOW_OUTLIER')) {
             it.state = 'FAILING';
             it.since = undefined;
@@ -54,9 +49,7 @@ export function setFaults(instances, graph) {
  * @returns {ReportedFault[]}
  */
 function listFaults(graph) {
-    return (graph?.edges ?? []).flatMap(({ caller, service, lastCall, faults }) =>
-        faults.map(fault => ({ ...fault, caller, service, lastCall: Date.parse(lastCall) })),
-    );
+    return (graph?.edges ?? []).flatMap(({ caller, faults }) => faults.map(fault => ({ ...fault, caller })));
 }
 
 /**
@@ -65,7 +58,7 @@ function listFaults(graph) {
  * @param {CallGraph} [graph]
  */
 export function faultsVersion(graph) {
-    return listFaults(graph).map(({ caller, service, host, port, fault }) => [caller, service, host, port, fault]).join();
+    return listFaults(graph).map(({ caller, instance, fault }) => [caller, instance, fault]).join();
 }
 
 /**

@@ -24,13 +24,13 @@ export function setCalls({ instances, self }, calls) {
 }
 
 /**
- * Returns a text such as "33 % of calls from shop, 40 ms, 2 of 20 failed".
+ * Returns a text such as "gets 33 % of the calls from shop, 40 ms, 2 of 20 failed".
  *
  * @param {OwnCalls} calls
  */
 export function callsText({ caller, isHandful, share, millis, running, ended, failed }) {
     return [
-        isHandful ? `${countOf(ended, 'call')} from ${caller}` : `${percentage(share)} of calls from ${caller}`,
+        isHandful ? `${countOf(ended, 'call')} from ${caller}` : `gets ${percentage(share)} of the calls from ${caller}`,
         // The duration is that of successful calls, so it would hide that most calls time out.
         2 * failed <= ended && millis && (millis < SECOND ? `${millis} ms` : exactDuration(millis)),
         ended && (failed ? `${failed} of ${ended} failed` : '0 failed'),

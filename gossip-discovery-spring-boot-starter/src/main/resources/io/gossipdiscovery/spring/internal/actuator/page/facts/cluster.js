@@ -1,10 +1,9 @@
 /* Turns the JSON of the endpoint into what the sections of the page need. */
 
 import { setFaults } from './call-graph.js';
-import { STATES } from './states.js';
 import { SECOND, toTime } from './text.js';
 
-/** @import { CallGraph, InstanceDescriptor, MemberDescriptor, TerminationDescriptor } from '../endpoint.js' */
+/** @import { InstanceDescriptor, MemberDescriptor, TerminationDescriptor } from '../endpoint.js' */
 /** @import { Cluster, Instance, Member, Report, Row, ShownState } from '../types.js' */
 
 /** The services of a new member may not have arrived yet. If none arrive within this time, it has none. */
@@ -14,16 +13,20 @@ const TIME_TO_ANNOUNCE = 10 * SECOND;
  * Joins members and instances, and converts their times to numbers.
  *
  * @param {Report} report
- * @param {CallGraph} [callGraph]
  * @returns {Cluster}
  */
-export function readCluster(report, callGraph) {
+export function readCluster(report) {
     const members = report.members.filter(member => member.status !== 'LEFT').map(readMember);
     const byAddress = new Map(members.map(member => [member.address, member]));
-    const memberAt = /** @param {string} address */ address => /** @type {Member} */ (byAddress.get(address));
-    /** @param {InstanceDescriptor} it */
-    const memberOf = it => (it.ended ? formerMember(it.ended) : memberAt(it.node));
-    const self = memberAt(report.self.address);
+    /** @type {(service: string, it: InstanceDescriptor) => Member} */
+    const memberOf = (service, it) => {
+        const member = it.registrar ? undefined : byAddress.get(it.node);
+        if (it.ended && member?.started !== Date.parse(it.ended.started)) {
+            return formerMember(it.ended);
+        }
+        return member ?? noMember(service, it);
+    };
+    const self = /** @type {Member} */ (byAddress.get(report.self.address));
     const live = members.filter(member => member.status !== 'DEAD');
     const withoutServices = live.filter(member => !member.services.length && !member.labels['gossip.lane']);
     const callers = withoutServices.filter(
@@ -31,11 +34,11 @@ export function readCluster(report, callGraph) {
     );
     const instances = [
         ...Object.entries(report.services).flatMap(([service, list]) =>
-            list.map(it => readInstance(service, it, it.registrar ? noMember(service, it) : memberOf(it))),
+            list.map(it => readInstance(service, it, memberOf(service, it))),
         ),
         ...callers.map(callerAsInstance),
     ];
-    setFaults(instances, callGraph);
+    setFaults(instances, report.callGraph);
     const services = Map.groupBy(instances, it => it.service);
     services.forEach(all => {
         markLatestVersion(all);
@@ -109,7 +112,7 @@ function formerMember({ name, node, started, at, cause, evidence }) {
 }
 
 /**
- * Returns a placeholder member for an external instance, whose process is not a cluster member and has no known start time.
+ * Returns a placeholder member for an instance whose process is no known member, such as an external one.
  *
  * @param {string} service
  * @param {InstanceDescriptor} it
@@ -219,18 +222,6 @@ export function byService(instances) {
  */
 export function callable(instances) {
     return instances.filter(it => it.callable);
-}
-
-/**
- * Returns how many instances are missing: those that are dead or down, minus those that have started since.
- *
- * @param {Instance[]} instances
- */
-export function countMissing(instances) {
-    const failed = instances.filter(it => STATES[it.state].isDownOrDead);
-    const first = Math.min(...failed.map(it => it.since ?? 0));
-    const replaced = instances.filter(it => STATES[it.state].isUp && it.started > first).length;
-    return Math.max(0, failed.length - replaced);
 }
 
 /**

@@ -2,10 +2,11 @@
 
 import { labelOf } from './cluster.js';
 import { belongsTo, DEPLOYMENT_KINDS } from './rollouts.js';
+import { problemsOf } from './search.js';
 import { STATES } from './states.js';
 import { duration, exactDuration, HOUR, MINUTE, SECOND } from './text.js';
 
-/** @import { FailureEvidence, InstanceStatus } from '../endpoint.js' */
+/** @import { FailureEvidence, InstanceStatus, Problem } from '../endpoint.js' */
 /** @import { AbsentService, Cluster, ClusterEvent, Entry, Instance, Rollout } from '../types.js' */
 
 /** Events of one kind and service become one entry if they follow each other within this time. */
@@ -59,10 +60,11 @@ const EVENT_SHAPES = {
  * @param {Cluster} cluster
  * @param {{ instances: Instance[], absent: AbsentService[] } | undefined} found the result of a search, if any
  * @param {Rollout[]} rollouts
+ * @param {Problem[]} problems
  * @param {number} now
  * @returns {Entry[]}
  */
-export function listEntries(cluster, found, rollouts, now) {
+export function listEntries(cluster, found, rollouts, problems, now) {
     const { instances, absent } = found ?? cluster;
     const services = new Set(absent.map(it => it.name));
     const running = new Set(instances.map(it => it.service));
@@ -74,6 +76,8 @@ export function listEntries(cluster, found, rollouts, now) {
         .filter(({ member, service = '' }) => !found || (member ? names.has(member) : running.has(service)) || services.has(service))
         // Current ejections are already shown in the section "Not called now".
         .filter(event => event.kind !== 'EJECTED' || !ejected.has(event.member ?? ''))
+        // The headline or the section "Problems" tells an outage while it lasts.
+        .filter(event => event.kind !== 'CALLS_FAILED' || !problemsOf(problems, [event.service ?? '']).length)
         .filter(event => !rollouts.some(rollout => belongsTo(event, rollout)));
     return [
         ...groupEvents(events).map(group => describeEvents(group, cluster)),
@@ -193,7 +197,7 @@ export function eventText(event, cluster) {
         case 'OUTLIER':
             return `got fewer calls from this application: ${event.reason}`;
         case 'CALLS_FAILED':
-            return `failed the calls to it. ${event.reason?.replace(/\.$/, '')}`;
+            return `had a problem. ${event.reason?.replace(/\.$/, '')}`;
         case 'PUBLISHED':
             return `published the event ${event.published}`;
         case 'DISAGREED':

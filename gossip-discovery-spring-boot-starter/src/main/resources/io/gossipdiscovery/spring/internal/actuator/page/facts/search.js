@@ -2,6 +2,7 @@
 
 import { stateFact } from './states.js';
 
+/** @import { Problem } from '../endpoint.js' */
 /** @import { Instance } from '../types.js' */
 
 /**
@@ -104,4 +105,15 @@ function editDistance(a, b) {
         row = next;
     }
     return row[b.length];
+}
+
+/**
+ * Returns the problems that concern one of these services, sites or members.
+ *
+ * @param {Problem[]} problems
+ * @param {string[]} names
+ */
+export function problemsOf(problems, names) {
+    const wanted = new Set(names.map(name => name.toLowerCase()));
+    return problems.filter(it => [it.subject, ...it.services, ...it.affected].some(name => wanted.has(name.toLowerCase())));
 }

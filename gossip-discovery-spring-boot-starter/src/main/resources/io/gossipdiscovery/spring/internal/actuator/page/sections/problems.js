@@ -1,46 +1,67 @@
-/* The section "Problems". The node decides what is a problem, and its log, health and meters show the same list. */
+/* Presents the node's diagnosis. Its first problem is the headline, and the section "Problems" has the others. */
 
+import { clock } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
+import { MAX_LINES } from './not-called.js';
 
 /** @import { Problem } from '../endpoint.js' */
-/** @import { Sentence, View } from '../types.js' */
+/** @import { Cluster, Sentence, View } from '../types.js' */
 
-const MAX_LINES = 8;
+/**
+ * Unless they affect calls, these kinds are shown only by their own sections.
+ *
+ * @type {Problem['kind'][]}
+ */
+const WITH_OWN_SECTION = ['NO_INSTANCE', 'INSTANCES_LOST', 'VIEWS_DIFFER', 'CALLS_UNKNOWN'];
 
-/** @param {View} view */
-export function drawProblems({ problems }) {
-    return problems.length > 0 && html`
+/**
+ * @param {View} view
+ * @param {Problem} [told] the problem that the headline tells
+ */
+export function drawProblems({ problems, cluster }, told) {
+    const rest = problems.filter(it => it !== told && (it.affectsCalls || !WITH_OWN_SECTION.includes(it.kind)));
+    return rest.length > 0 && html`
         <section aria-labelledby="problems">
-            <h2 id="problems">Problems</h2>
+            <h2 id="problems">${told ? 'Other problems' : 'Problems'}</h2>
             <ul class="rows">
-                ${problems.slice(0, MAX_LINES).map(it => html`
+                ${rest.slice(0, MAX_LINES).map(it => html`
                     <li key=${`${it.kind} ${it.subject}`}>
                         <span class="what">${drawShape(it.affectsCalls ? 'down' : 'suspect')}<b>${it.subject}</b></span>
-                        <span class="why">${it.summary} <span class="soft">${it.detail}</span></span>
+                        <span class="why">${problemSentence(it, cluster).fact} <span class="soft">${it.detail}</span></span>
                         <span class="who">${it.affectsCalls && 'affects calls now'}</span>
                     </li>`)}
             </ul>
-            ${problems.length > MAX_LINES && html`<p class="soft">${problems.length - MAX_LINES} more. The search finds them.</p>`}
+            ${rest.length > MAX_LINES && html`<p class="soft">${rest.length - MAX_LINES} more. The search finds them.</p>`}
         </section>`;
 }
 
 /**
- * @param {Problem | undefined} problem
- * @returns {Sentence | undefined}
+ * Adds the time to a problem's summary, and turns its subject into a link.
+ *
+ * @param {Problem} problem
+ * @param {Cluster} cluster
+ * @returns {Sentence}
  */
-export function problemSentence(problem) {
-    return problem && { fact: problem.summary, effect: problem.detail, isAlarm: problem.affectsCalls };
+export function problemSentence(problem, cluster) {
+    const { subject, summary, detail, since, affectsCalls } = problem;
+    const words = summary.replace(/\.$/, '').split(' ');
+    const at = words.indexOf(subject);
+    const end = `${since ? ` (since ${clock(Date.parse(since))})` : ''}.`;
+    const parts = words.flatMap((word, i) => [i > 0 && ' ', i === at ? drawSubject(problem, cluster) : word]);
+    return { fact: html`${parts}${end}`, effect: detail, isAlarm: affectsCalls, problem };
 }
 
 /**
- * Returns the problems of the services, sites and members that a search has found.
- *
- * @param {Problem[]} problems
- * @param {Pick<View, 'instances' | 'absent' | 'sites'>} found
+ * @param {Problem} problem
+ * @param {Cluster} cluster
  */
-export function searchProblems(problems, { instances, absent, sites }) {
-    const imports = sites.flatMap(site => site.imports);
-    const names = [...instances.flatMap(it => [it.service, it.node]), ...[...absent, ...sites, ...imports].map(it => it.name)];
-    const subjects = new Set(names.map(name => name.toLowerCase()));
-    return problems.filter(it => subjects.has(it.subject.toLowerCase()));
+function drawSubject({ subject, services, affected }, { instances }) {
+    const instance = instances.find(it => it.name === subject && it.service !== subject);
+    if (instance) {
+        return html`<button class="link" data-show=${subject}>${instance.label}</button>`;
+    }
+    if (affected.length) {
+        return html`<button class="link" data-service=${subject}>${subject}</button>`;
+    }
+    return services.includes(subject) ? html`<button class="link" data-query=${subject}>${subject}</button>` : subject;
 }

@@ -1,24 +1,25 @@
 /* The panel of a service: its callers on the left, and the services that it calls on the right. */
 
-import { edgeFigures, faultsText, gapsText, isSameName, knownSince, sampleText, UNKNOWN_CALLS } from '../facts/call-graph.js';
+import { edgeFigures, faultsText, gapsText, isSameName, knownSince, sampleText } from '../facts/call-graph.js';
+import { problemsOf } from '../facts/search.js';
 import { shapeOf } from '../facts/states.js';
 import { countOf } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 import { drawLanes, laneName, lanesOf } from './lanes.js';
 import { MAX_LINES } from './not-called.js';
+import { problemSentence } from './problems.js';
 
 /** @import { CallGraph, Edge } from '../endpoint.js' */
 /** @import { Instance, View } from '../types.js' */
 
 /** @param {View} view */
 export function drawServicePanel(view) {
-    const { service, cluster, callGraph } = view;
+    const { service, cluster, report: { callGraph, diagnosis } } = view;
     if (!service) {
         return null;
     }
     const instances = cluster.instances.filter(it => isSameName(it.service, service));
-    const outage = callGraph?.outages.find(it => isSameName(it.service, service));
-    const cause = callGraph?.outages.find(it => [...it.callers, ...it.indirectCallers].some(name => isSameName(name, service)));
+    const problems = problemsOf(diagnosis, [service]).map(it => problemSentence(it, cluster));
     const lanes = cluster.lanes.filter(it => laneName(it) === service).concat(lanesOf(cluster, service));
     const faulty = instances.filter(it => it.faults.length);
     return html`
@@ -28,12 +29,9 @@ export function drawServicePanel(view) {
                     <span class="soft">Calls of the whole cluster</span>
                     <button class="close" data-close><kbd>Esc</kbd> Close</button>
                 </header>
-                <h2 id="panel-title" tabindex="-1">${outage ? `Calls to ${service} fail.` : service}</h2>
-                <p class="soft">
-                    ${outage?.detail}${' '}
-                    ${cause && cause !== outage && html`Its own calls fail${outage && ' too'}. Look at ${drawLink(cause.service)} first.`}
-                </p>
-                ${callGraph ? drawPicture(view, callGraph, instances) : html`<p class="soft">${view.areCallsUnknown ? UNKNOWN_CALLS : 'Asking the members…'}</p>`}
+                <h2 id="panel-title" tabindex="-1">${service}</h2>
+                ${problems.map(({ fact, effect }) => html`<p>${fact} <span class="soft">${effect}</span></p>`)}
+                ${callGraph ? drawPicture(view, callGraph, instances) : html`<p class="soft">The calls are unknown.</p>`}
                 ${drawLanes(lanes, lanes.length)}
                 ${faulty.length > 0 && html`
                     <h3>What callers report</h3>
@@ -51,11 +49,6 @@ export function drawServicePanel(view) {
                 </p>
             </div>
         </aside>`;
-}
-
-/** @param {string} service */
-function drawLink(service) {
-    return html`<button class="link" data-service=${service}>${service}</button>`;
 }
 
 /**

@@ -1,7 +1,7 @@
-/* The section "Sites", and the sentences about other sites. Imports have no tiles, because they do not run here. */
+/* The section "Sites". Imports have no tiles, because they do not run here. */
 
-import { drainText, failoverState, importText, linksText, SITE_STATES, siteStateText, warningsOf } from '../facts/sites.js';
-import { countOf, listOf } from '../facts/text.js';
+import { drainText, importText, linksText, SITE_STATES, siteStateText, warningsOf } from '../facts/sites.js';
+import { countOf } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 
 /** @import { ImportDescriptor, SiteDescriptor } from '../endpoint.js' */
@@ -69,37 +69,6 @@ function urgency({ failover, instances, leftOut }) {
         return 0;
     }
     return failover && leftOut.STANDBY !== instances ? 1 : 2;
-}
-
-/**
- * Returns the sentence for the shown services whose calls leave this site.
- *
- * @param {View} view
- * @returns {Sentence | undefined}
- */
-export function failoverSentence({ cluster, instances, absent }) {
-    const shown = new Set([...instances.map(it => it.service), ...absent.map(it => it.name)]);
-    const all = [...cluster.failovers].filter(([service]) => shown.has(service));
-    if (!all.length) {
-        return undefined;
-    }
-    const [[service, failover]] = all;
-    const sites = listOf([...new Set(all.flatMap(([, it]) => Object.keys(it.shares)))]);
-    const isAlarm = all.some(([, it]) => it.lastResort);
-    if (all.length > 1) {
-        const calls = all.some(([, it]) => it.here) ? 'Some of their calls' : 'Their calls';
-        return {
-            fact: `${all.length} services fail over.`,
-            effect: `${calls} go to ${sites}${isAlarm ? ', some as a last resort' : ''}.`,
-            isAlarm,
-        };
-    }
-    const link = html`<button class="link" data-query=${service}>${service}</button>`;
-    return {
-        fact: html`${link} fails over to ${sites}.`,
-        effect: `${failoverState(failover).text}.`,
-        isAlarm,
-    };
 }
 
 /**

@@ -1,9 +1,11 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.internal.report.CallGraph;
+import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.report.CallGraph.Gap;
 import io.gossipdiscovery.internal.report.CallReport;
 import io.gossipdiscovery.internal.report.CallSurvey;
+import io.gossipdiscovery.internal.report.Diagnoser;
+import io.gossipdiscovery.internal.report.Diagnosis;
 import io.gossipdiscovery.internal.report.OutgoingCalls;
 import io.gossipdiscovery.internal.report.ReadOnlyRequest;
 import io.gossipdiscovery.internal.report.SharedResult;
@@ -11,41 +13,63 @@ import io.gossipdiscovery.messaging.QueryResponses;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 
-import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** Reports the calls of this node, and asks the members for theirs on demand. Thread-safe. */
-final class CallGraphSource {
+/**
+ * Collects what the {@link Diagnoser} needs. It asks the members for their calls on demand, and
+ * reports those of this node. Thread-safe.
+ */
+final class DiagnosisSource {
 
     /** The name of the built-in query that every node answers with its {@link CallReport}. */
     static final String QUERY = "gossip-discovery.calls";
-
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private static final ReadOnlyRequest.Calls REQUEST = new ReadOnlyRequest.Calls();
 
     final OutgoingCalls outgoing;
     private final Node node;
-    private final SharedResult<CallGraph> graph = new SharedResult<>(this::survey);
+    private final SharedResult<Diagnosis> surveyed = new SharedResult<>(this::survey);
 
-    CallGraphSource(Node node) {
+    DiagnosisSource(Node node) {
         this.node = node;
         outgoing = new OutgoingCalls(node.view().driver().balancers());
     }
 
     byte[] encodedReport() {
-        return REQUEST.encodeResponse(
-                outgoing.report(node.problems().problems(), System.nanoTime()));
+        return REQUEST.encodeResponse(outgoing.report(System.nanoTime()));
     }
 
-    CompletableFuture<CallGraph> graph() {
-        return graph.get(System.nanoTime());
+    /** Waits for the members if there is no recent survey. */
+    Diagnosis await() {
+        long now = System.nanoTime();
+        return diagnose(surveyed.get(now).await(now));
     }
 
-    private CompletableFuture<CallGraph> survey() {
+    /** Returns empty instead of waiting, so the event loop may call it. */
+    Optional<Diagnosis> poll() {
+        long now = System.nanoTime();
+        SharedResult.Fetch<Diagnosis> fetch = surveyed.get(now);
+        return fetch.isPending(now) ? Optional.empty() : Optional.of(diagnose(fetch.now()));
+    }
+
+    private Diagnosis diagnose(@Nullable Diagnosis ofCalls) {
+        return Diagnoser.diagnose(
+                node.view().members(),
+                node.view().catalog(),
+                node.history().observations(),
+                node.supervisor().failure().orElse(null),
+                node.warnings().isUnreached(),
+                ofCalls);
+    }
+
+    private CompletableFuture<Diagnosis> survey() {
+        Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
         CallSurvey survey =
                 new CallSurvey(
                         node.view().members(), node.view().catalog(), CallSurvey.SAMPLE_SIZE);
@@ -57,18 +81,14 @@ final class CallGraphSource {
                         new byte[0],
                         it -> asked.contains(it.id()),
                         (member, bytes) -> {},
-                        TIMEOUT)
+                        SharedResult.QUERY_TIMEOUT)
                 .thenApply(
                         responses -> {
                             survey.toAsk().forEach(it -> add(survey, it, responses));
-                            CallGraph result =
-                                    survey.toGraph(
-                                            Instant.ofEpochMilli(System.currentTimeMillis()));
-                            result.outages()
-                                    .forEach(
-                                            it ->
-                                                    node.history()
-                                                            .callsFail(it.service(), it.detail()));
+                            Diagnosis result = survey.evaluate(now);
+                            result.problems().stream()
+                                    .filter(Problem::affectsCalls)
+                                    .forEach(node.history()::callsFail);
                             return result;
                         });
     }

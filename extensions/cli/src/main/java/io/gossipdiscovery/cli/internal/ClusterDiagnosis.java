@@ -1,0 +1,155 @@
+package io.gossipdiscovery.cli.internal;
+
+import io.gossipdiscovery.cli.internal.ClusterClient.NoAnswerException;
+import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.report.CallGraph;
+import io.gossipdiscovery.internal.report.CallGraph.Edge;
+import io.gossipdiscovery.internal.report.CallGraph.Gap;
+import io.gossipdiscovery.internal.report.CallGraph.Missing;
+import io.gossipdiscovery.internal.report.CallReport;
+import io.gossipdiscovery.internal.report.CallSurvey;
+import io.gossipdiscovery.internal.report.Diagnosis;
+import io.gossipdiscovery.internal.report.ReadOnlyRequest;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.ProblemKind;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The diagnosis of a node, and the lines that the commands print about it.
+ *
+ * @param diagnosis what is wrong, the most urgent first
+ * @param callGraph null if the node could not ask the members
+ */
+public record ClusterDiagnosis(List<Problem> diagnosis, @Nullable CallGraph callGraph) {
+
+    /** Asks one node, which asks a sample of the others. */
+    public static ClusterDiagnosis of(ClusterClient cluster, ClusterView view)
+            throws NoAnswerException, InterruptedException {
+        return of(cluster.diagnose(view));
+    }
+
+    private static ClusterDiagnosis of(Diagnosis it) {
+        return new ClusterDiagnosis(it.problems(), it.callGraph());
+    }
+
+    /** Asks each node for its calls. The result has only the problems that the calls show. */
+    public static ClusterDiagnosis ofAllCalls(ClusterClient cluster, ClusterView view)
+            throws InterruptedException {
+        Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+        CallSurvey survey = new CallSurvey(view.members(), view.catalog(), Integer.MAX_VALUE);
+        Map<Address, CallReport> reports =
+                cluster.ask(
+                        survey.toAsk().stream().map(it -> it.id().address()).toList(),
+                        (reader, node) -> reader.request(node, new ReadOnlyRequest.Calls()));
+        for (Member member : survey.toAsk()) {
+            Optional.ofNullable(reports.get(member.id().address()))
+                    .ifPresentOrElse(
+                            it -> survey.add(member, it), () -> survey.add(member, Gap.SILENT));
+        }
+        return of(survey.evaluate(now));
+    }
+
+    /** Keeps only the calls to and from a service, and the problems that may concern it. */
+    public ClusterDiagnosis around(String service) {
+        Predicate<String> isIt = service::equalsIgnoreCase;
+        List<Problem> problems =
+                diagnosis.stream()
+                        .filter(
+                                it ->
+                                        it.kind() == ProblemKind.CALLS_UNKNOWN
+                                                || it.services().stream().anyMatch(isIt)
+                                                || it.affected().stream().anyMatch(isIt))
+                        .toList();
+        CallGraph all = callGraph;
+        if (all == null) {
+            return new ClusterDiagnosis(problems, null);
+        }
+        List<Edge> edges =
+                all.edges().stream()
+                        .filter(it -> isIt.test(it.service()) || isIt.test(it.caller()))
+                        .toList();
+        return new ClusterDiagnosis(
+                problems,
+                new CallGraph(
+                        all.time(), all.members(), all.asked(), all.missing(), all.since(), edges));
+    }
+
+    /** Returns a line for each problem. */
+    public List<String> lines() {
+        return diagnosis.stream().map(ClusterDiagnosis::line).toList();
+    }
+
+    private static String line(Problem problem) {
+        Instant since = problem.since();
+        return since == null
+                ? problem.text()
+                : "%s (since %s). %s"
+                        .formatted(
+                                problem.summary().replaceFirst("\\.$", ""),
+                                since.truncatedTo(ChronoUnit.SECONDS),
+                                problem.detail());
+    }
+
+    public List<Edge> edges() {
+        return callGraph == null ? List.of() : callGraph.edges();
+    }
+
+    /** Returns a line for each instance that a caller avoids, or whose calls fail. */
+    public List<String> faults() {
+        return edges().stream()
+                .flatMap(
+                        edge ->
+                                edge.faults().stream()
+                                        .map(
+                                                it ->
+                                                        "%s, called by %s: %s."
+                                                                .formatted(
+                                                                        it.instance(),
+                                                                        edge.caller(),
+                                                                        it.why())))
+                .toList();
+    }
+
+    /** Returns a line for each reason why calls may be missing. */
+    public List<String> gaps() {
+        List<String> lines = new ArrayList<>();
+        CallGraph graph = callGraph;
+        if (graph == null) {
+            return lines;
+        }
+        if (graph.asked() < graph.members()) {
+            lines.add(
+                    "The calls are those of %s of %s nodes, spread evenly over the applications."
+                            .formatted(graph.asked(), graph.members()));
+        }
+        for (Gap gap : Gap.values()) {
+            List<String> names =
+                    graph.missing().stream()
+                            .filter(it -> it.gap() == gap)
+                            .map(Missing::member)
+                            .toList();
+            if (!names.isEmpty()) {
+                String reason =
+                        switch (gap) {
+                            case SILENT, INVALID -> "no valid answer";
+                            case TOO_OLD -> "an earlier release";
+                            case TRUNCATED -> "too many services";
+                        };
+                lines.add(
+                        "Calls may be missing from %s of %s nodes (%s), such as %s."
+                                .formatted(names.size(), graph.asked(), reason, names.get(0)));
+            }
+        }
+        return lines;
+    }
+}

@@ -1,0 +1,23 @@
+package io.gossipdiscovery.internal.balancer;
+
+/** How a call has gone wrong. The order is part of the wire format. */
+public enum Symptom {
+    ERROR("ended with an error"),
+    TIMEOUT("timed out"),
+    NO_CONNECTION("could not connect"),
+    NO_INSTANCE("found no instance"),
+
+    /** The call has not failed, but it takes far longer than usual. */
+    SLOW("took far longer than usual");
+
+    private final String text;
+
+    Symptom(String text) {
+        this.text = text;
+    }
+
+    /** Returns what such calls did, as the end of a sentence. */
+    public String text() {
+        return text;
+    }
+}

@@ -1,0 +1,455 @@
+package io.gossipdiscovery.internal.report;
+
+import static io.gossipdiscovery.internal.report.Sentences.byName;
+import static io.gossipdiscovery.internal.report.Sentences.names;
+import static io.gossipdiscovery.model.ProblemKind.CALLS_UNKNOWN;
+import static io.gossipdiscovery.model.ProblemKind.FAILOVER;
+import static io.gossipdiscovery.model.ProblemKind.INSTANCES_LOST;
+import static io.gossipdiscovery.model.ProblemKind.LAST_RESORT;
+import static io.gossipdiscovery.model.ProblemKind.NODE_IMPAIRED;
+import static io.gossipdiscovery.model.ProblemKind.NO_INSTANCE;
+import static io.gossipdiscovery.model.ProblemKind.VIEWS_DIFFER;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.catalog.Selection;
+import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.internal.report.Explanation.Status;
+import io.gossipdiscovery.internal.report.TerminatedInstance.Cause;
+import io.gossipdiscovery.internal.swim.message.FailureEvidence;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.model.ProblemKind;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Says what is wrong in a cluster, since when, whom it affects, and on what evidence. The cluster
+ * page and the command line only present the result.
+ *
+ * <p>{@link #diagnose} is a pure function of what a node knows. It states facts: a time is that of
+ * the fault or is left out, and calls are said to fail only if a caller has reported that.
+ */
+public final class Diagnoser {
+    /** A fault counts as news for this time. Afterwards, a crashed instance is no problem. */
+    static final Duration RECENT = Duration.ofMinutes(15);
+
+    /** A member that replies again within this time has only had a pause. */
+    private static final Duration LONG_SILENCE = Duration.ofSeconds(10);
+
+    /** Views that agree again within this time have only waited for a synchronization. */
+    private static final Duration LONG_DISAGREEMENT = Duration.ofSeconds(30);
+
+    private final List<Member> members;
+    private final Catalog catalog;
+    private final Observations seen;
+    private final Router router = Router.create().inBackground();
+    private final Map<String, List<TerminatedInstance>> terminated;
+    private final Set<String> services = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+    /**
+     * An instance that should be running and healthy.
+     *
+     * @param what the end of a sentence about it
+     */
+    private record Loss(Instance instance, String what, @Nullable Instant since) {}
+
+    private Diagnoser(List<Member> members, Catalog catalog, Observations seen) {
+        this.members = members;
+        this.catalog = catalog;
+        this.seen = seen;
+        terminated =
+                byName(
+                        seen.terminated().stream().filter(it -> it.instance().site().isEmpty()),
+                        it -> it.instance().service());
+        services.addAll(catalog.services());
+        services.addAll(terminated.keySet());
+    }
+
+    /**
+     * Returns the problems of the cluster, the most urgent first.
+     *
+     * @param members all members, this node first
+     * @param failure why this node does not work, or null if it does
+     * @param isUnreached whether the probes of other members do not arrive at this node
+     * @param surveyed the result of a {@link CallSurvey}, or null if this node could not make one
+     */
+    public static Diagnosis diagnose(
+            List<Member> members,
+            Catalog catalog,
+            Observations seen,
+            @Nullable String failure,
+            boolean isUnreached,
+            @Nullable Diagnosis surveyed) {
+        Diagnoser diagnoser = new Diagnoser(members, catalog, seen);
+        List<Problem> all = new ArrayList<>();
+        diagnoser.thisNode(failure, isUnreached).ifPresent(all::add);
+        all.addAll(
+                diagnoser.withCalls(
+                        surveyed == null ? List.of(diagnoser.notAsked()) : surveyed.problems()));
+        diagnoser.disagreement().ifPresent(all::add);
+        // The problems that affect calls keep their order.
+        all.sort(Comparator.comparingInt(it -> it.affectsCalls() ? -1 : it.kind().ordinal()));
+        return new Diagnosis(all, surveyed == null ? null : surveyed.callGraph());
+    }
+
+    /** Returns whether one of the instances of a service is confirmed to be running and ready. */
+    public static boolean isHealthy(List<CatalogEntry> entries) {
+        return entries.stream().anyMatch(it -> it.isUp() && !it.state().mayHaveStopped());
+    }
+
+    private Optional<Problem> thisNode(@Nullable String failure, boolean isUnreached) {
+        if (failure != null) {
+            return Optional.of(
+                    ofThisNode(NODE_IMPAIRED, failure + ".", "It shows what it knew before."));
+        }
+        if (seen.isolatedSince() != null) {
+            return Optional.of(
+                    ofThisNode(
+                                    NODE_IMPAIRED,
+                                    "This node gets no reply from any member.",
+                                    "It shows what it knew before.")
+                            .about(List.of(), seen.isolatedSince()));
+        }
+        return isUnreached
+                ? Optional.of(
+                        ofThisNode(
+                                NODE_IMPAIRED,
+                                "Other members cannot reach this node at " + self() + ".",
+                                "They will consider it dead. Check its firewall and its advertised address."))
+                : Optional.empty();
+    }
+
+    private Problem notAsked() {
+        return ofThisNode(
+                CALLS_UNKNOWN,
+                "The calls of the cluster are unknown.",
+                "This node could not ask for them.");
+    }
+
+    private Problem ofThisNode(ProblemKind kind, String summary, String detail) {
+        return new Problem(kind, self(), kind == NODE_IMPAIRED, summary, detail);
+    }
+
+    private String self() {
+        return members.get(0).id().address().toString();
+    }
+
+    /** Returns the problems of the calls and of the catalog. Each service is told about once. */
+    private List<Problem> withCalls(List<Problem> ofCalls) {
+        Map<String, Problem> unavailable = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        List<Problem> others = new ArrayList<>();
+        for (Problem it : ProblemTracker.snapshot(catalog, members)) {
+            if (it.kind() == LAST_RESORT) {
+                unavailable.put(
+                        it.subject(),
+                        it.about(List.of(it.subject()), unhealthySince(it.subject())));
+            } else {
+                others.add(it);
+            }
+        }
+        Map<String, List<Loss>> losses = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (String service : services) {
+            losses.put(service, lossesOf(service));
+            unavailable(service).ifPresent(it -> unavailable.put(service, it));
+        }
+        zones(losses).forEach(others::add);
+        losses.forEach(
+                (service, lost) -> {
+                    if (!lost.isEmpty() && !unavailable.containsKey(service)) {
+                        others.add(lost(service, lost));
+                    }
+                });
+        List<Problem> all = new ArrayList<>();
+        for (Problem it : ofCalls) {
+            boolean isAboutService =
+                    it.services().size() == 1 && it.subject().equals(it.services().get(0));
+            Problem cause = isAboutService ? unavailable.remove(it.subject()) : null;
+            if (cause != null) {
+                all.add(merge(cause, it));
+            } else if (isAboutService
+                    && !services.contains(it.subject())
+                    && catalog.all(it.subject()).isEmpty()) {
+                // Calls to a misspelled name must not hide a real outage, unless they spread.
+                (it.affected().size() > 1 ? all : others).add(unknown(it));
+            } else {
+                all.add(it);
+            }
+        }
+        all.addAll(unavailable.values());
+        all.addAll(others);
+        return all;
+    }
+
+    /** Tells what the catalog knows about a service, and what its callers have seen. */
+    private static Problem merge(Problem cause, Problem effect) {
+        return new Problem(
+                cause.kind(),
+                cause.subject(),
+                cause.affectsCalls() || effect.affectsCalls(),
+                cause.summary(),
+                cause.kind() == NO_INSTANCE
+                        ? cause.detail() + " " + effect.detail()
+                        : effect.detail(),
+                cause.since(),
+                cause.services(),
+                effect.affected());
+    }
+
+    private Problem unknown(Problem it) {
+        List<String> known = new ArrayList<>(services);
+        catalog.sites().forEach(site -> known.addAll(site.services()));
+        String detail =
+                it.detail()
+                        + " Gossip knows no service of this name."
+                        + Sentences.suggestion(it.subject(), known);
+        return new Problem(
+                it.kind(),
+                it.subject(),
+                it.affectsCalls(),
+                it.summary(),
+                detail,
+                it.since(),
+                it.services(),
+                it.affected());
+    }
+
+    private @Nullable Instant unhealthySince(String service) {
+        return seen.unhealthySince().get(service.toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns a problem if calls to a service leave this site, or have nowhere to go. */
+    private Optional<Problem> unavailable(String service) {
+        List<CatalogEntry> entries = catalog.all(service);
+        if (isHealthy(entries)) {
+            return Optional.empty();
+        }
+        Selection selection = router.select(catalog, service);
+        Problem problem = null;
+        if (selection.failover().isPresent()) {
+            String sites = names(selection.failover().get().shares().keySet().stream());
+            boolean isRisky = selection.isLastResort();
+            String detail =
+                    "It has no healthy instance here."
+                            + (isRisky ? " Those in " + sites + " are only a last resort." : "");
+            problem =
+                    new Problem(
+                            FAILOVER,
+                            service,
+                            isRisky,
+                            service + " fails over to " + sites + ".",
+                            detail);
+        } else if (selection.entries().isEmpty()) {
+            problem = noInstance(service, entries);
+        }
+        return Optional.ofNullable(problem)
+                .map(it -> it.about(List.of(service), unhealthySince(service)));
+    }
+
+    /** A planned stop or start is no alarm in itself. It becomes one if calls fail. */
+    private Problem noInstance(String service, List<CatalogEntry> entries) {
+        List<TerminatedInstance> ended = terminated.getOrDefault(service, List.of());
+        if (entries.isEmpty() && !ended.isEmpty()) {
+            TerminatedInstance last = ended.get(ended.size() - 1);
+            boolean isPlanned = last.cause() == Cause.LEFT || last.cause() == Cause.DEREGISTERED;
+            return new Problem(
+                    NO_INSTANCE,
+                    service,
+                    !isPlanned && isRecent(last.at()),
+                    service + " has no instance.",
+                    "The last one, " + last.instance().name() + ", " + fate(last) + ".");
+        }
+        boolean isPlanned =
+                entries.stream()
+                        .allMatch(it -> it.state() == InstanceState.STARTING || it.isDraining());
+        String states =
+                names(
+                        entries.stream()
+                                .map(
+                                        it ->
+                                                it.state()
+                                                        .name()
+                                                        .toLowerCase(Locale.ROOT)
+                                                        .replace('_', ' ')));
+        return new Problem(
+                NO_INSTANCE,
+                service,
+                !isPlanned,
+                service + " has no healthy instance.",
+                (entries.size() == 1
+                                ? "Its instance is "
+                                : "Its " + entries.size() + " instances are ")
+                        + states
+                        + ".");
+    }
+
+    /** Without a refused connection, only the member's silence is known, and not its death. */
+    private static String fate(TerminatedInstance it) {
+        return switch (it.cause()) {
+            case LEFT -> "was stopped";
+            case DEREGISTERED -> "was deregistered";
+            case UNKNOWN -> "has gone";
+            case REPLACED -> "has crashed";
+            case DIED ->
+                    it.evidence() == FailureEvidence.CONNECTION_REFUSED
+                            ? "has crashed"
+                            : "does not reply";
+        };
+    }
+
+    private boolean isRecent(Instant time) {
+        return time.plus(RECENT).isAfter(seen.now());
+    }
+
+    private List<Loss> lossesOf(String service) {
+        List<CatalogEntry> entries = catalog.all(service);
+        List<Loss> lost = new ArrayList<>();
+        for (CatalogEntry it : entries) {
+            Status status = seen.statuses().getOrDefault(it.node().address(), Status.NONE);
+            // The history of a registrar says nothing about the instances of other processes.
+            Instant since = it.isExternal() ? null : status.since();
+            if (it.state() == InstanceState.DOWN && it.site().isEmpty()) {
+                lost.add(
+                        new Loss(
+                                it.instance(),
+                                "is unhealthy",
+                                status.instances().get(it.instance().key())));
+            } else if (it.state().mayHaveStopped()
+                    && !it.isExternal()
+                    && (!it.isRegistered()
+                            || since != null && since.plus(LONG_SILENCE).isBefore(seen.now()))) {
+                lost.add(new Loss(it.instance(), "does not reply to gossip", since));
+            }
+        }
+        for (TerminatedInstance it :
+                TerminatedInstance.dead(terminated.getOrDefault(service, List.of()), entries)) {
+            if (it.isCrash() && isRecent(it.at())) {
+                lost.add(new Loss(it.instance(), fate(it), it.at()));
+            }
+        }
+        return lost;
+    }
+
+    private Problem lost(String service, List<Loss> lost) {
+        Loss first = lost.get(0);
+        List<CatalogEntry> called = router.select(catalog, service).entries();
+        boolean areAvoided = called.stream().noneMatch(it -> it.state().mayHaveStopped());
+        String others =
+                called.size() == 1
+                        ? "the other instance"
+                        : "the other " + called.size() + " instances";
+        return new Problem(
+                        INSTANCES_LOST,
+                        lost.size() == 1 ? first.instance.name() : service,
+                        isSevere(lost, catalog.all(service)),
+                        lost.size() == 1
+                                ? first.instance.name() + " " + first.what + "."
+                                : service + " has lost " + lost.size() + " instances.",
+                        (lost.size() == 1
+                                        ? ""
+                                        : "For example, "
+                                                + first.instance.name()
+                                                + " "
+                                                + first.what
+                                                + ". ")
+                                + (called.isEmpty()
+                                        ? ""
+                                        : areAvoided
+                                                ? "Calls go to " + others + " of " + service + "."
+                                                : "Calls also go to instances that are not confirmed to be running."))
+                .about(List.of(service), earliest(lost));
+    }
+
+    private static @Nullable Instant earliest(List<Loss> lost) {
+        return lost.stream().anyMatch(it -> it.since == null)
+                ? null
+                : lost.stream()
+                        .map(Loss::since)
+                        .filter(Objects::nonNull)
+                        .min(Comparator.naturalOrder())
+                        .orElse(null);
+    }
+
+    /** Returns whether half of some instances, and at least two, are lost and not yet replaced. */
+    private static boolean isSevere(List<Loss> lost, List<CatalogEntry> entries) {
+        Instant since = Objects.requireNonNullElse(earliest(lost), Instant.MAX);
+        List<CatalogEntry> healthy = entries.stream().filter(it -> isHealthy(List.of(it))).toList();
+        long missing =
+                lost.size()
+                        - healthy.stream().filter(it -> it.node().started().isAfter(since)).count();
+        return missing >= Math.max(2, healthy.size());
+    }
+
+    /** Returns a problem for each zone that has lost half of its instances, in several services. */
+    private Stream<Problem> zones(Map<String, List<Loss>> losses) {
+        Map<String, List<Loss>> byZone =
+                byName(losses.values().stream().flatMap(List::stream), it -> zoneOf(it.instance));
+        byZone.remove("");
+        return byZone.entrySet().stream().flatMap(it -> zone(it.getKey(), it.getValue()).stream());
+    }
+
+    private Optional<Problem> zone(String zone, List<Loss> lost) {
+        List<CatalogEntry> entries =
+                services.stream()
+                        .flatMap(it -> catalog.all(it).stream())
+                        .filter(it -> zoneOf(it.instance()).equalsIgnoreCase(zone))
+                        .toList();
+        List<String> names = lost.stream().map(it -> it.instance.service()).distinct().toList();
+        return names.size() > 1 && isSevere(lost, entries)
+                ? Optional.of(
+                        new Problem(
+                                        INSTANCES_LOST,
+                                        zone,
+                                        true,
+                                        "Zone " + zone + " has lost " + lost.size() + " instances.",
+                                        "They belong to " + names(names.stream()) + ".")
+                                .about(names, earliest(lost)))
+                : Optional.empty();
+    }
+
+    private static String zoneOf(Instance instance) {
+        return instance.metadata().getOrDefault(NodeMetadata.ZONE, "");
+    }
+
+    private Optional<Problem> disagreement() {
+        Instant limit = seen.now().minus(LONG_DISAGREEMENT);
+        List<String> names =
+                members.stream()
+                        .filter(it -> it.status().isLive() && it.lane().isEmpty())
+                        .filter(
+                                it ->
+                                        seen.disagreeing()
+                                                .getOrDefault(it.id().address(), Instant.MAX)
+                                                .isBefore(limit))
+                        .map(Member::name)
+                        .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Problem(
+                                VIEWS_DIFFER,
+                                names.get(0),
+                                false,
+                                names(names.stream())
+                                        + (names.size() == 1 ? " disagrees" : " disagree")
+                                        + " with this node.",
+                                "They know other members or instances. The command gossip diff shows which."));
+    }
+}

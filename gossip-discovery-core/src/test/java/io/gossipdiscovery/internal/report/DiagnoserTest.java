@@ -1,0 +1,379 @@
+package io.gossipdiscovery.internal.report;
+
+import static io.gossipdiscovery.model.ProblemKind.CALLER_FAILS;
+import static io.gossipdiscovery.model.ProblemKind.CALLS_FAIL;
+import static io.gossipdiscovery.model.ProblemKind.CALLS_SLOW;
+import static io.gossipdiscovery.model.ProblemKind.CALLS_UNKNOWN;
+import static io.gossipdiscovery.model.ProblemKind.NODE_IMPAIRED;
+import static io.gossipdiscovery.model.ProblemKind.NO_INSTANCE;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.CatalogKeeper;
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
+import io.gossipdiscovery.internal.report.history.History;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.NodeMetadata;
+
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Each member runs one application, and calls through real load balancers in virtual time. */
+class DiagnoserTest {
+    private static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
+
+    private final Map<String, Member> members = new LinkedHashMap<>();
+    private final Map<String, List<NamedBalancer>> balancers = new HashMap<>();
+    private final CatalogKeeper keeper = new CatalogKeeper();
+    private Instant now = START;
+    private final History history =
+            new History(new NodeId(Address.v4(1, 1), 1), () -> now, () -> 0, event -> {});
+    private final Set<String> silent = new HashSet<>();
+
+    /** How the calls from a member to a service end. A route that is missing makes no calls. */
+    private final Map<List<String>, Outcome> routes = new LinkedHashMap<>();
+
+    /** The routes whose calls never end. */
+    private final Set<List<String>> hanging = new HashSet<>();
+
+    DiagnoserTest() {
+        Stream.of("shop-1", "orders-1", "cart-1", "billing-1", "tax-1").forEach(this::start);
+    }
+
+    @Test
+    void aChainIsOneOutageWithTheTimeOfItsFault() {
+        work("shop-1 orders", "orders-1 billing", "billing-1 tax");
+        Instant fault = now;
+
+        fail("shop-1 orders", "orders-1 billing", "billing-1 tax");
+        pass(3);
+
+        assertThat(diagnose())
+                .containsExactly(
+                        new Problem(
+                                CALLS_FAIL,
+                                "tax",
+                                true,
+                                "Calls to tax fail.",
+                                "This affects billing, whose calls ended with an error. Further up, calls from orders and shop fail too.",
+                                fault,
+                                List.of("tax"),
+                                List.of("billing", "orders", "shop")));
+        routes.replaceAll((route, outcome) -> Outcome.SUCCESS);
+        pass(5);
+        assertThat(diagnose()).isEmpty();
+    }
+
+    @Test
+    void aCallerIsNamedIfOthersSucceed() {
+        work("shop-1 orders", "orders-1 billing", "cart-1 billing", "shop-1 billing");
+
+        fail("shop-1 orders", "orders-1 billing");
+        pass(5);
+
+        assertThat(diagnose())
+                .map(Problem::kind, Problem::subject)
+                .containsExactly(tuple(CALLER_FAILS, "orders"));
+        assertThat(texts())
+                .containsExactly(
+                        "Calls from orders to billing fail. They ended with an error, but calls from cart and shop succeed."
+                                + " Look at orders, and at the endpoints that it calls. Further up, calls from shop fail too.");
+        assertThat(survey().callGraph().edges())
+                .filteredOn(it -> it.service().equals("billing"))
+                .allMatch(it -> it.faults().isEmpty());
+    }
+
+    @Test
+    void aPodIsNamedIfItsSiblingsSucceed() {
+        start("orders-2");
+        work("orders-1 billing", "orders-2 billing");
+
+        fail("orders-2 billing");
+        pass(5);
+
+        assertThat(diagnose())
+                .map(Problem::subject, Problem::summary)
+                .containsExactly(tuple("orders-2", "Calls from orders-2 to billing fail."));
+    }
+
+    @Test
+    void anOpenCircuitBreakerDoesNotHideItsService() {
+        work("shop-1 orders", "orders-1 tax");
+        fail("shop-1 orders", "orders-1 tax");
+        pass(2);
+        routes.remove(List.of("orders-1", "tax"));
+
+        pass(60);
+
+        assertThat(texts())
+                .containsExactly(
+                        "The latest calls to tax failed. This affects orders, whose calls ended with an error."
+                                + " No call has followed, as with an open circuit breaker. Further up, calls from shop fail too.");
+    }
+
+    @Test
+    void aToleratedFailureIsNotTakenForTheCauseOfALaterOne() {
+        work("shop-1 orders", "orders-1 tax", "cart-1 tax");
+        fail("orders-1 tax", "cart-1 tax");
+        pass(60);
+
+        fail("shop-1 orders");
+        pass(5);
+
+        assertThat(diagnose())
+                .map(it -> it.subject() + " " + it.affected())
+                .containsExactly("orders [shop]", "tax [cart, orders]");
+        assertThat(texts().get(0)).endsWith("Calls from orders to tax fail too.");
+    }
+
+    @Test
+    void aServiceThatHangsIsNamedAlthoughItsCallerHasNoTimeout() {
+        work("shop-1 orders", "orders-1 tax");
+
+        fail("shop-1 orders");
+        hanging.add(List.of("orders-1", "tax"));
+        pass(5);
+
+        assertThat(diagnose())
+                .map(Problem::kind, Problem::subject)
+                .containsExactly(tuple(CALLS_SLOW, "tax"));
+    }
+
+    @Test
+    void slowCallsAloneAreNoProblem() {
+        work("orders-1 tax");
+
+        hanging.add(List.of("orders-1", "tax"));
+        pass(60);
+
+        assertThat(diagnose()).isEmpty();
+    }
+
+    @Test
+    void aCallerThatHasStartedDuringTheOutageGivesNoTime() {
+        fail("orders-1 tax");
+        pass(5);
+
+        assertThat(diagnose()).map(Problem::since).containsExactly((Instant) null);
+    }
+
+    @Test
+    void aRestartDoesNotChangeSinceWhenAServiceIsUnhealthy() {
+        Instant fault = now;
+        set("tax-1", MemberStatus.ALIVE, InstanceStatus.DOWN);
+        pass(300);
+
+        start("tax-2", InstanceStatus.DOWN);
+        set("tax-1", MemberStatus.LEFT, InstanceStatus.DOWN);
+
+        assertThat(diagnose())
+                .map(Problem::text, Problem::since, Problem::affectsCalls)
+                .containsExactly(
+                        tuple("tax has no healthy instance. Its instance is down.", fault, true));
+    }
+
+    @Test
+    void aPlannedStopIsAnAlarmOnlyIfCallsFail() {
+        set("tax-1", MemberStatus.LEFT, InstanceStatus.DRAINING);
+        assertThat(diagnose())
+                .map(Problem::kind, Problem::affectsCalls)
+                .containsExactly(tuple(NO_INSTANCE, false));
+
+        fail("orders-1 tax");
+        pass(1);
+
+        assertThat(diagnose())
+                .map(Problem::text, Problem::affectsCalls)
+                .containsExactly(
+                        tuple(
+                                "tax has no instance. The last one, tax-1, was stopped. This affects orders, whose calls found no instance.",
+                                true));
+    }
+
+    @Test
+    void aMisspelledNameComesAfterARealOutage() {
+        work("orders-1 tax");
+        fail("orders-1 tax");
+        pass(60);
+
+        fail("shop-1 biling");
+        pass(1);
+
+        assertThat(diagnose()).map(Problem::subject).containsExactly("tax", "biling");
+        assertThat(texts().get(1)).endsWith("Did you mean billing?");
+    }
+
+    @Test
+    void aZoneThatHasLostHalfOfItsInstancesIsAnAlarm() {
+        Stream.of("cart-2", "tax-2").forEach(this::start);
+
+        Stream.of("cart-2", "tax-2")
+                .forEach(it -> set(it, MemberStatus.ALIVE, InstanceStatus.DOWN));
+
+        assertThat(diagnose())
+                .map(Problem::summary, Problem::affectsCalls)
+                .containsExactly(
+                        tuple("Zone 2 has lost 2 instances.", true),
+                        tuple("cart-2 is unhealthy.", false),
+                        tuple("tax-2 is unhealthy.", false));
+    }
+
+    @Test
+    void callsAreUnknownOnlyIfNoMemberOfAnApplicationAnswers() {
+        start("orders-2");
+
+        silent.add("orders-1");
+        assertThat(diagnose()).isEmpty();
+        silent.add("orders-2");
+        assertThat(texts())
+                .containsExactly("The calls of orders are unknown. No member has reported them.");
+    }
+
+    @Test
+    void aNodeThatDoesNotWorkSaysSoFirst() {
+        Diagnosis found =
+                Diagnoser.diagnose(
+                        List.copyOf(members.values()),
+                        keeper.catalog(),
+                        history.observations(),
+                        "It is stuck",
+                        false,
+                        null);
+
+        assertThat(found.problems())
+                .map(Problem::kind)
+                .containsExactly(NODE_IMPAIRED, CALLS_UNKNOWN);
+    }
+
+    private void work(String... all) {
+        Stream.of(all).forEach(it -> routes.put(List.of(it.split(" ")), Outcome.SUCCESS));
+        pass(60);
+    }
+
+    private void fail(String... all) {
+        Stream.of(all).forEach(it -> routes.put(List.of(it.split(" ")), Outcome.ERROR));
+    }
+
+    /** Makes two calls a second on each route. */
+    private void pass(int seconds) {
+        for (int i = 0; i < 2 * seconds; i++) {
+            routes.forEach(this::call);
+            now = now.plusMillis(500);
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    private void call(List<String> route, Outcome outcome) {
+        List<NamedBalancer> own = balancers.get(route.get(0));
+        String service = route.get(1);
+        if (own.stream().noneMatch(it -> it.service().equals(service))) {
+            own.add(
+                    new NamedBalancer(
+                            service,
+                            new Balancer<Instance>(Target::of, () -> 0.5, Duration.ZERO, true)));
+        }
+        var balancer =
+                (Balancer<Instance>)
+                        own.stream()
+                                .filter(it -> it.service().equals(service))
+                                .findAny()
+                                .orElseThrow()
+                                .balancer();
+        balancer.update(keeper.catalog().select(service).candidates(it -> it), nanos());
+        Optional<Call<Instance>> call =
+                balancer.pick(List.of(), nanos()).map(it -> balancer.start(it, nanos()));
+        if (call.isEmpty()) {
+            balancer.foundNoInstance(nanos());
+        } else if (!hanging.contains(route)) {
+            call.get().end(outcome, nanos());
+        }
+    }
+
+    private long nanos() {
+        return Duration.between(START, now).toNanos();
+    }
+
+    private void start(String name) {
+        start(name, InstanceStatus.UP);
+    }
+
+    /** The number in the name of an instance is its zone. */
+    private void start(String name, InstanceStatus status) {
+        Address address = Address.v4(0x0a000001 + members.size(), 7946);
+        String[] parts = name.split("-", -1);
+        Instance instance =
+                Instance.of(parts[0], name, address.host(), 80).withMetadata("zone", parts[1]);
+        balancers.put(name, new ArrayList<>());
+        set(NodeId.of(address, now, 0), MemberStatus.ALIVE, instance.withStatus(status));
+    }
+
+    private void set(String name, MemberStatus status, InstanceStatus ofInstance) {
+        Member member = members.get(name);
+        set(member.id(), status, member.instances().get(0).withStatus(ofInstance));
+    }
+
+    private void set(NodeId id, MemberStatus status, Instance instance) {
+        Member member =
+                new Member(
+                        id,
+                        status,
+                        1,
+                        Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(instance))));
+        history.memberChanged(members.put(instance.id(), member), member);
+        CatalogSnapshot before = keeper.catalog();
+        history.catalogChanged(before, keeper.update(List.copyOf(members.values()), nanos()));
+    }
+
+    private Diagnosis survey() {
+        CallSurvey survey =
+                new CallSurvey(
+                        List.copyOf(members.values()), keeper.catalog(), CallSurvey.SAMPLE_SIZE);
+        for (Member it : survey.toAsk()) {
+            if (silent.contains(it.name())) {
+                survey.add(it, CallGraph.Gap.SILENT);
+            } else {
+                survey.add(it, new OutgoingCalls(balancers.get(it.name())).report(nanos()));
+            }
+        }
+        return survey.evaluate(now);
+    }
+
+    private List<Problem> diagnose() {
+        return Diagnoser.diagnose(
+                        List.copyOf(members.values()),
+                        keeper.catalog(),
+                        history.observations(),
+                        null,
+                        false,
+                        survey())
+                .problems();
+    }
+
+    private List<String> texts() {
+        return diagnose().stream().map(Problem::text).toList();
+    }
+}

@@ -1,0 +1,90 @@
+package io.gossipdiscovery.system;
+
+import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.report.CallGraph;
+import io.gossipdiscovery.internal.report.CallReport;
+import io.gossipdiscovery.internal.report.CallSurvey;
+import io.gossipdiscovery.internal.report.Diagnoser;
+import io.gossipdiscovery.internal.report.Diagnosis;
+import io.gossipdiscovery.internal.report.OutgoingCalls;
+import io.gossipdiscovery.internal.report.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.SharedResult;
+import io.gossipdiscovery.model.Member;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** The cluster page of one pod, which asks its node for the diagnosis once a second. */
+final class OpenPage {
+    final Pod pod;
+    private final Shop shop;
+    private final SharedResult<Diagnosis> surveyed = new SharedResult<>(this::survey);
+
+    /** What the page shows. It keeps that while its request waits for the members. */
+    List<Problem> problems = List.of();
+
+    OpenPage(Shop shop, Pod pod) {
+        this.shop = shop;
+        this.pod = pod;
+    }
+
+    /** Returns false if the page has no new answer. */
+    boolean poll() {
+        NodeProcess node = pod.process;
+        SharedResult.Fetch<Diagnosis> fetch = surveyed.get(node.nanoTime());
+        if (fetch.isPending(node.nanoTime())) {
+            return false;
+        }
+        Diagnosis diagnosis =
+                Diagnoser.diagnose(
+                        node.members(),
+                        node.catalog(),
+                        pod.history.observations(),
+                        null,
+                        false,
+                        fetch.now());
+        problems =
+                throughBytes(new ReadOnlyRequest.Diagnose(), Optional.of(diagnosis))
+                        .orElseThrow()
+                        .problems();
+        return true;
+    }
+
+    boolean canAsk(Pod other) {
+        return other == pod
+                || other.process.isRunning()
+                        && shop.world
+                                .cluster
+                                .network()
+                                .isOpen(pod.process.index, other.process.index);
+    }
+
+    private CompletableFuture<Diagnosis> survey() {
+        NodeProcess node = pod.process;
+        Instant now = node.now();
+        CallSurvey survey = new CallSurvey(node.members(), node.catalog(), CallSurvey.SAMPLE_SIZE);
+        Duration time = World.ROUND_TRIP;
+        for (Member member : survey.toAsk()) {
+            Pod asked = Objects.requireNonNull(shop.pods.get(member.id().address().host()));
+            if (canAsk(asked)) {
+                CallReport report =
+                        new OutgoingCalls(asked.process.balancers()).report(node.nanoTime());
+                survey.add(member, throughBytes(new ReadOnlyRequest.Calls(), report));
+            } else {
+                survey.add(member, CallGraph.Gap.SILENT);
+                time = SharedResult.QUERY_TIMEOUT;
+            }
+        }
+        CompletableFuture<Diagnosis> result = new CompletableFuture<>();
+        shop.world.in(time, () -> result.complete(survey.evaluate(now)));
+        return result;
+    }
+
+    private static <R> R throughBytes(ReadOnlyRequest<R> request, R response) {
+        return request.decodeResponse(request.encodeResponse(response)).orElseThrow();
+    }
+}

@@ -1,0 +1,368 @@
+package io.gossipdiscovery.system;
+
+import io.gossipdiscovery.catalog.Selection;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
+import io.gossipdiscovery.internal.report.history.History;
+import io.gossipdiscovery.internal.transport.TcpProbe.Result;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.routing.Candidate;
+import io.gossipdiscovery.routing.Priority;
+import io.gossipdiscovery.system.Application.Dependency;
+import io.gossipdiscovery.system.Application.Endpoint;
+import io.gossipdiscovery.system.Incident.Kind;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** One process of an {@link Application}. It serves requests, and calls through real balancers. */
+final class Pod {
+    /** The address of the platform's own name for any service. */
+    static final Target FALLBACK = new Target("fallback", 80);
+
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration POOL_TIMEOUT = Duration.ofSeconds(30);
+
+    final Application application;
+    final NodeProcess process;
+    final Program program;
+    final History history;
+    final Duration startedAt;
+
+    /** The truth about the calls that this pod has made, by service, in the order of their ends. */
+    final Map<String, List<Attempt>> attempts = new TreeMap<>();
+
+    boolean isUnhealthy;
+
+    private final Shop shop;
+    private final World world;
+    private final Map<Application, Client> clients = new HashMap<>();
+    private final Map<Dependency, CircuitBreaker> breakers = new IdentityHashMap<>();
+    private final Deque<Runnable> queue = new ArrayDeque<>();
+    private final Set<Request> open = new LinkedHashSet<>();
+    private int busyThreads;
+
+    /**
+     * A call as the application has seen it.
+     *
+     * @param failure what has made it fail, or null if it has succeeded
+     * @param isRejected whether a circuit breaker has kept it from the load balancer
+     */
+    record Attempt(
+            Duration start,
+            Duration end,
+            @Nullable Incident failure,
+            boolean isRejected,
+            Target target) {}
+
+    /** Gets the cause of a failure, or null after a success. */
+    interface Reply {
+        void accept(@Nullable Incident failure);
+    }
+
+    /** Passes on only the first reply. */
+    private static final class Request implements Reply {
+        private final Reply reply;
+        private boolean hasEnded;
+
+        Request(Reply reply) {
+            this.reply = reply;
+        }
+
+        @Override
+        public void accept(@Nullable Incident failure) {
+            if (!hasEnded) {
+                hasEnded = true;
+                reply.accept(failure);
+            }
+        }
+    }
+
+    Pod(Shop shop, Application application) {
+        this.shop = shop;
+        this.application = application;
+        world = shop.world;
+        process = shop.site.startProvider(application.name, InstanceStatus.STARTING);
+        program = Objects.requireNonNull(shop.site.providers.get(process));
+        history = process.keepHistory();
+        startedAt = world.now();
+        application.pods.add(this);
+        shop.pods.put(process.host, this);
+        process.schedule(Shop.STARTUP.toMillis(), () -> setUnhealthy(isUnhealthy));
+    }
+
+    void setUnhealthy(boolean isUnhealthy) {
+        this.isUnhealthy = isUnhealthy;
+        if (process.isServing() && !program.isStopping) {
+            InstanceStatus status = isUnhealthy ? InstanceStatus.DOWN : InstanceStatus.UP;
+            world.cluster.setInstances(process.index, List.of(program.instance.withStatus(status)));
+        }
+    }
+
+    boolean isReady() {
+        return program.isRunning()
+                && !program.isStopping
+                && !isUnhealthy
+                && world.since(startedAt).compareTo(Shop.STARTUP) > 0;
+    }
+
+    /** Breaks the connections of the running requests, as the end of the process does. */
+    void resetConnections(Incident cause) {
+        List.copyOf(open).forEach(it -> it.accept(cause));
+    }
+
+    void serve(Endpoint endpoint, Reply reply) {
+        Request request = new Request(reply);
+        open.add(request);
+        Reply done =
+                failure -> {
+                    open.remove(request);
+                    request.accept(failure);
+                    busyThreads--;
+                    if (!queue.isEmpty()) {
+                        queue.remove().run();
+                    }
+                };
+        Runnable work =
+                () -> {
+                    busyThreads++;
+                    if (shop.usesDatabaseFirst) {
+                        useDatabase(
+                                endpoint,
+                                failure ->
+                                        continueIf(
+                                                failure, done, () -> callAll(endpoint, 0, done)));
+                    } else {
+                        callAll(
+                                endpoint,
+                                0,
+                                failure ->
+                                        continueIf(
+                                                failure, done, () -> useDatabase(endpoint, done)));
+                    }
+                };
+        if (busyThreads < application.threads) {
+            work.run();
+        } else if (queue.size() < application.threads) {
+            queue.add(work);
+        } else {
+            open.remove(request);
+            world.in(World.ROUND_TRIP, () -> request.accept(shop.causeOfDelays()));
+        }
+    }
+
+    private static void continueIf(@Nullable Incident failure, Reply done, Runnable next) {
+        if (failure == null) {
+            next.run();
+        } else {
+            done.accept(failure);
+        }
+    }
+
+    private void useDatabase(Endpoint endpoint, Reply done) {
+        Duration usual = Duration.ofMillis(world.random.nextInt(5, 40));
+        for (Incident it : shop.incidents) {
+            if (!it.breaks(this)) {
+                continue;
+            }
+            if (it.kind == Kind.ERRORS
+                    || it.kind == Kind.MOSTLY_ERRORS && world.random.nextInt(4) > 0
+                    || it.kind == Kind.BROKEN_ENDPOINT
+                            && endpoint == application.endpoints.get(0)) {
+                in(usual, () -> done.accept(it));
+                return;
+            }
+            if (it.kind == Kind.HANGS) {
+                waitForLock(it, world.now().plus(POOL_TIMEOUT), done);
+                return;
+            }
+            if (it.kind == Kind.SLOW) {
+                usual = Duration.ofMillis(world.random.nextInt(3_000, 8_000));
+            }
+        }
+        boolean fails = world.random.nextDouble() < shop.usualFailures;
+        in(usual, () -> done.accept(fails ? Incident.NONE : null));
+    }
+
+    private void waitForLock(Incident lock, Duration deadline, Reply done) {
+        if (lock.ended != null || world.now().compareTo(deadline) >= 0) {
+            done.accept(lock.ended != null ? null : lock);
+        } else {
+            in(Duration.ofSeconds(1), () -> waitForLock(lock, deadline, done));
+        }
+    }
+
+    /** Runs a task later, unless the process is killed. A stopping one finishes its requests. */
+    private void in(Duration delay, Runnable task) {
+        world.in(
+                delay,
+                () -> {
+                    if (program.isRunning() || program.isStopping) {
+                        task.run();
+                    }
+                });
+    }
+
+    private void callAll(Endpoint endpoint, int index, Reply done) {
+        if (index == endpoint.calls().size()) {
+            done.accept(null);
+            return;
+        }
+        Dependency dependency = endpoint.calls().get(index);
+        CircuitBreaker breaker = breakers.computeIfAbsent(dependency, CircuitBreaker::new);
+        Reply next =
+                failure ->
+                        continueIf(
+                                dependency.isTolerated() ? null : failure,
+                                done,
+                                () -> callAll(endpoint, index + 1, done));
+        Client client = clients.computeIfAbsent(dependency.target().owner(), Client::new);
+        if (breaker.allows(world.now())) {
+            client.call(
+                    dependency,
+                    List.of(),
+                    failure -> {
+                        breaker.ended(failure, world.now());
+                        next.accept(failure);
+                    });
+        } else {
+            client.log.add(new Attempt(world.now(), world.now(), breaker.cause, true, FALLBACK));
+            in(World.ROUND_TRIP, () -> next.accept(breaker.cause));
+        }
+    }
+
+    /** Calls one service as the starter does, with one retry after a failed connection. */
+    private final class Client {
+        final List<Attempt> log = new ArrayList<>();
+        private final Application callee;
+        private final Balancer<Target> balancer =
+                new Balancer<>(
+                        it -> it,
+                        world.random.split()::nextDouble,
+                        Balancer.DEFAULT_EJECTION_TIME,
+                        true);
+        private @Nullable Selection selection;
+        private boolean usesFallback;
+
+        Client(Application callee) {
+            this.callee = callee;
+            attempts.put(callee.name, log);
+            process.balancers()
+                    .add(
+                            new NamedBalancer(
+                                    callee.name,
+                                    balancer,
+                                    (check, failure) -> true,
+                                    () -> usesFallback));
+        }
+
+        void call(Dependency dependency, List<Target> tried, Reply reply) {
+            Duration start = world.now();
+            Target target = pick(tried).orElse(null);
+            if (target == null) {
+                balancer.foundNoInstance(start.toNanos());
+                log.add(new Attempt(start, start, shop.causeIn(callee), false, FALLBACK));
+                in(World.ROUND_TRIP, () -> reply.accept(shop.causeIn(callee)));
+                return;
+            }
+            Call<Target> call = balancer.start(target, start.toNanos());
+            Incident own =
+                    shop.incidents.stream()
+                            .filter(it -> it.kind.isOfCaller() && it.breaks(Pod.this))
+                            .findAny()
+                            .orElse(null);
+            Pod server = target.equals(FALLBACK) ? anyReady() : shop.pods.get(target.host());
+            Result port =
+                    server == null
+                            ? Result.REFUSED
+                            : world.connect(process.host, server.process.host);
+            if (server == null || port != Result.ACCEPTED) {
+                Incident cause = own != null ? own : shop.causeIn(callee);
+                in(
+                        port == Result.NO_REPLY ? CONNECT_TIMEOUT : World.ROUND_TRIP,
+                        () -> {
+                            call.end(SimCaller.failureOf(port).orElseThrow(), process.nanoTime());
+                            usesFallback = false;
+                            log.add(new Attempt(start, world.now(), cause, false, target));
+                            if (process.isRunning()) {
+                                process.startChecks();
+                            }
+                            if (tried.isEmpty()) {
+                                call(dependency, List.of(target), reply);
+                            } else {
+                                reply.accept(cause);
+                            }
+                        });
+                return;
+            }
+            Request request =
+                    new Request(
+                            failure -> {
+                                boolean isTimeout =
+                                        !dependency.timeout().isZero()
+                                                && world.since(start)
+                                                                .compareTo(dependency.timeout())
+                                                        >= 0;
+                                call.end(
+                                        isTimeout
+                                                ? Outcome.TIMEOUT
+                                                : failure == null ? Outcome.SUCCESS : Outcome.ERROR,
+                                        process.nanoTime());
+                                usesFallback = !isTimeout && target.equals(FALLBACK);
+                                log.add(new Attempt(start, world.now(), failure, false, target));
+                                reply.accept(failure);
+                            });
+            if (!dependency.timeout().isZero()) {
+                in(dependency.timeout(), () -> request.accept(shop.causeOfDelays()));
+            }
+            if (own != null) {
+                in(World.ROUND_TRIP, () -> request.accept(own));
+            } else {
+                server.serve(
+                        dependency.target(),
+                        failure -> in(World.ROUND_TRIP, () -> request.accept(failure)));
+            }
+        }
+
+        private @Nullable Pod anyReady() {
+            List<Pod> ready = callee.ready();
+            return ready.isEmpty() ? null : world.pick(ready);
+        }
+
+        private Optional<Target> pick(List<Target> tried) {
+            Selection latest = process.catalog().select(callee.name);
+            if (latest != selection) {
+                selection = latest;
+                List<Candidate<Target>> all = new ArrayList<>(latest.candidates(Target::of));
+                if (shop.hasFallback) {
+                    all.add(
+                            Candidate.of(FALLBACK, Priority.LAST_RESORT)
+                                    .withPriority(Priority.LAST_RESORT, Integer.MAX_VALUE));
+                }
+                balancer.update(all, process.nanoTime());
+            }
+            return balancer.pick(tried, process.nanoTime());
+        }
+    }
+
+    @Override
+    public String toString() {
+        return program.instance.name();
+    }
+}
