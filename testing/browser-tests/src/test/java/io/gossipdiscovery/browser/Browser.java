@@ -86,7 +86,7 @@ final class Browser implements AutoCloseable {
         String script =
                 "return [...document.querySelectorAll(arguments[0])]"
                         + ".some(element => element.textContent.includes(arguments[1]))";
-        wait.withMessage("'" + text + "' in " + selector)
+        wait.withMessage(() -> "'" + text + "' in " + selector + " of:\n" + text("body"))
                 .until(page -> driver.executeScript(script, selector, text).equals(true));
     }
 

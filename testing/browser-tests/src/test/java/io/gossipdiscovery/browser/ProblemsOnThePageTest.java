@@ -69,7 +69,7 @@ class ProblemsOnThePageTest {
                 "site");
         cluster.keepFailing("stock");
         cluster.kill("agent-1");
-        browser.await(LIST, "No instance of billing is confirmed to be running.");
+        browser.await(LIST, "No instance of billing is confirmed to be running (since");
         save("last-resort");
         awaitHeadline(ALARM, "Calls to stock fail.", "calls");
 

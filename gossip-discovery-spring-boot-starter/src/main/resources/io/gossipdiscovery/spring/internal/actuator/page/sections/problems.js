@@ -28,7 +28,7 @@ export function drawProblems({ problems, cluster }, told) {
                     <li key=${`${it.kind} ${it.subject}`}>
                         <span class="what">${drawShape(it.affectsCalls ? 'down' : 'suspect')}<b>${it.subject}</b></span>
                         <span class="why">${problemSentence(it, cluster).fact} <span class="soft">${it.detail}</span></span>
-                        <span class="who">${it.affectsCalls && 'affects calls now'}</span>
+                        <span class="who">${it.affectsCalls && it.affected.length > 0 && 'affects calls now'}</span>
                     </li>`)}
             </ul>
             ${rest.length > MAX_LINES && html`<p class="soft">${rest.length - MAX_LINES} more. The search finds them.</p>`}
