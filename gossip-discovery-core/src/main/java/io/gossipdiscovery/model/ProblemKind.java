@@ -78,7 +78,7 @@ public enum ProblemKind {
      */
     BRIDGE_OPEN,
 
-    /** A service has no healthy instance, or has had one only earlier in the last hour. */
+    /** A service that exists, or existed in the last hour, has no healthy instance. */
     NO_INSTANCE;
 
     /**

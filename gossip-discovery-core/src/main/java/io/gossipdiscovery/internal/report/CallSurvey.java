@@ -6,6 +6,7 @@ import static io.gossipdiscovery.internal.report.Sentences.names;
 import static java.lang.String.CASE_INSENSITIVE_ORDER;
 
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.RecentCalls.Summary;
@@ -163,22 +164,14 @@ public final class CallSurvey {
     public Diagnosis evaluate(Instant now) {
         Router router = Router.create().inBackground();
         List<Route> routes = new ArrayList<>();
-        byName(reports.stream(), Report::application)
-                .forEach(
-                        (caller, all) ->
-                                byName(all.stream(), it -> it.callee().service())
-                                        .forEach(
-                                                (service, its) ->
-                                                        routes.add(
-                                                                Route.of(
-                                                                        caller,
-                                                                        service,
-                                                                        its,
-                                                                        router.select(
-                                                                                        catalog,
-                                                                                        service)
-                                                                                .entries()
-                                                                                .isEmpty()))));
+        for (List<Report> ofCaller : byName(reports.stream(), Report::application).values()) {
+            for (List<Report> all :
+                    byName(ofCaller.stream(), it -> it.callee().service()).values()) {
+                String service = all.get(0).callee().service();
+                boolean hasNoInstance = router.select(catalog, service).entries().isEmpty();
+                routes.add(Route.of(ofCaller.get(0).application(), service, all, hasNoInstance));
+            }
+        }
         Outages outages = new Outages(routes, offered, now);
         List<Edge> edges =
                 routes.stream().map(it -> edge(it, outages.isOwnFault(it), now)).toList();
@@ -224,29 +217,17 @@ public final class CallSurvey {
     /** A caller that has not called since a process started knows only its predecessor. */
     private Stream<FaultyInstance> faults(Callee callee, Instant now) {
         Instant lastCall = now.minusMillis(callee.calls().idleMillis());
-        return callee.faults().stream()
-                .flatMap(
-                        fault ->
-                                catalog.all(callee.service()).stream()
-                                        .filter(
-                                                it ->
-                                                        Target.of(it.instance())
-                                                                .equals(
-                                                                        new Target(
-                                                                                fault.host(),
-                                                                                fault.port())))
-                                        .filter(
-                                                it ->
-                                                        it.isExternal()
-                                                                || it.node()
-                                                                        .started()
-                                                                        .isBefore(lastCall))
-                                        .filter(it -> it.state() == InstanceState.UP)
-                                        .map(
-                                                it ->
-                                                        new FaultyInstance(
-                                                                it.instance().name(),
-                                                                fault.kind())));
+        List<FaultyInstance> found = new ArrayList<>();
+        for (CallReport.Fault fault : callee.faults()) {
+            for (CatalogEntry it : catalog.all(callee.service())) {
+                if (Target.of(it.instance()).equals(new Target(fault.host(), fault.port()))
+                        && (it.isExternal() || it.node().started().isBefore(lastCall))
+                        && it.state() == InstanceState.UP) {
+                    found.add(new FaultyInstance(it.instance().name(), fault.kind()));
+                }
+            }
+        }
+        return found.stream();
     }
 
     private static Optional<Problem> detour(String service, List<Route> routes) {

@@ -57,6 +57,9 @@ public final class Diagnoser {
     /** Views that agree again within this time have only waited for a synchronization. */
     private static final Duration LONG_DISAGREEMENT = Duration.ofSeconds(30);
 
+    private static final Set<InstanceState> PLANNED =
+            Set.of(InstanceState.STARTING, InstanceState.OUT_OF_SERVICE);
+
     private final List<Member> members;
     private final Catalog catalog;
     private final Observations seen;
@@ -265,39 +268,40 @@ public final class Diagnoser {
 
     /** A planned stop or start is no alarm in itself. It becomes one if calls fail. */
     private Problem noInstance(String service, List<CatalogEntry> entries) {
-        List<TerminatedInstance> ended = terminated.getOrDefault(service, List.of());
-        if (entries.isEmpty() && !ended.isEmpty()) {
+        if (entries.isEmpty()) {
+            List<TerminatedInstance> ended = terminated.getOrDefault(service, List.of());
+            String summary = service + " has no instance.";
+            if (ended.isEmpty()) {
+                return new Problem(
+                        NO_INSTANCE,
+                        service,
+                        false,
+                        summary,
+                        "Those in other sites cannot be called.");
+            }
             TerminatedInstance last = ended.get(ended.size() - 1);
-            boolean isPlanned = last.cause() == Cause.LEFT || last.cause() == Cause.DEREGISTERED;
-            return new Problem(
-                    NO_INSTANCE,
-                    service,
-                    !isPlanned && isRecent(last.at()),
-                    service + " has no instance.",
-                    "The last one, " + last.instance().name() + ", " + fate(last) + ".");
+            boolean isAlarm =
+                    (last.isCrash() || last.cause() == Cause.UNKNOWN) && isRecent(last.at());
+            String detail = "The last one, " + last.instance().name() + ", " + fate(last) + ".";
+            return new Problem(NO_INSTANCE, service, isAlarm, summary, detail);
         }
         boolean isPlanned =
-                entries.stream()
-                        .allMatch(it -> it.state() == InstanceState.STARTING || it.isDraining());
-        String states =
-                names(
-                        entries.stream()
-                                .map(
-                                        it ->
-                                                it.state()
-                                                        .name()
-                                                        .toLowerCase(Locale.ROOT)
-                                                        .replace('_', ' ')));
+                entries.stream().allMatch(it -> PLANNED.contains(it.state()) || it.isDraining());
+        String states = names(entries.stream().map(Diagnoser::stateOf));
+        String who =
+                entries.size() == 1
+                        ? "Its instance is "
+                        : "Its " + entries.size() + " instances are ";
         return new Problem(
                 NO_INSTANCE,
                 service,
                 !isPlanned,
                 service + " has no healthy instance.",
-                (entries.size() == 1
-                                ? "Its instance is "
-                                : "Its " + entries.size() + " instances are ")
-                        + states
-                        + ".");
+                who + states + ".");
+    }
+
+    private static String stateOf(CatalogEntry entry) {
+        return entry.state().name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
     /** Without a refused connection, only the member's silence is known, and not its death. */
@@ -348,33 +352,31 @@ public final class Diagnoser {
     }
 
     private Problem lost(String service, List<Loss> lost) {
-        Loss first = lost.get(0);
+        String name = lost.get(0).instance.name();
+        String fact = name + " " + lost.get(0).what + ".";
+        boolean isSevere = isSevere(lost, catalog.all(service));
+        Problem problem =
+                lost.size() == 1
+                        ? new Problem(INSTANCES_LOST, name, isSevere, fact, whereCallsGo(service))
+                        : new Problem(
+                                INSTANCES_LOST,
+                                service,
+                                isSevere,
+                                service + " has lost " + lost.size() + " instances.",
+                                "For example, " + fact + " " + whereCallsGo(service));
+        return problem.about(List.of(service), earliest(lost));
+    }
+
+    private String whereCallsGo(String service) {
         List<CatalogEntry> called = router.select(catalog, service).entries();
-        boolean areAvoided = called.stream().noneMatch(it -> it.state().mayHaveStopped());
-        String others =
-                called.size() == 1
-                        ? "the other instance"
-                        : "the other " + called.size() + " instances";
-        return new Problem(
-                        INSTANCES_LOST,
-                        lost.size() == 1 ? first.instance.name() : service,
-                        isSevere(lost, catalog.all(service)),
-                        lost.size() == 1
-                                ? first.instance.name() + " " + first.what + "."
-                                : service + " has lost " + lost.size() + " instances.",
-                        (lost.size() == 1
-                                        ? ""
-                                        : "For example, "
-                                                + first.instance.name()
-                                                + " "
-                                                + first.what
-                                                + ". ")
-                                + (called.isEmpty()
-                                        ? ""
-                                        : areAvoided
-                                                ? "Calls go to " + others + " of " + service + "."
-                                                : "Calls also go to instances that are not confirmed to be running."))
-                .about(List.of(service), earliest(lost));
+        if (called.isEmpty()) {
+            return "";
+        }
+        if (called.stream().anyMatch(it -> it.state().mayHaveStopped())) {
+            return "Calls also go to instances that are not confirmed to be running.";
+        }
+        String others = called.size() == 1 ? "instance" : called.size() + " instances";
+        return "Calls go to the other " + others + " of " + service + ".";
     }
 
     private static @Nullable Instant earliest(List<Loss> lost) {
@@ -450,6 +452,6 @@ public final class Diagnoser {
                                 names(names.stream())
                                         + (names.size() == 1 ? " disagrees" : " disagree")
                                         + " with this node.",
-                                "They know other members or instances. The command gossip diff shows which."));
+                                "The lists of members or instances differ. The command gossip diff shows how."));
     }
 }

@@ -42,7 +42,7 @@ public record Diagnosis(List<Problem> problems, @Nullable CallGraph callGraph) {
                 Stream.of(ProblemKind.values())
                         .filter(kind -> kind.name().equals(name))
                         .findAny()
-                        .orElse(ProblemKind.NODE_IMPAIRED),
+                        .orElse(ProblemKind.CALLS_UNKNOWN),
                 text(codec, it.subject()),
                 codec.flag(it.affectsCalls()),
                 text(codec, it.summary()),

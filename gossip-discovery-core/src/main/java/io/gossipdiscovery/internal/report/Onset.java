@@ -13,15 +13,15 @@ import java.util.List;
  *
  * @param workedMillis the time since the calls last worked
  * @param beganMillis the time since the first call that did not
- * @param isOfFault whether the fault itself began then. It may be older if the callers have never
- *     seen the calls work, or if some of them were failing earlier
+ * @param isStartKnown whether the fault itself began then. It may be older if the callers have
+ *     never seen the calls work, or if some of them were failing earlier
  */
-record Onset(long workedMillis, long beganMillis, boolean isOfFault) {
+record Onset(long workedMillis, long beganMillis, boolean isStartKnown) {
     /** Calls overlap, and so the last one that works may start after the first one that fails. */
     static final long OVERLAP_MILLIS = 15_000;
 
     /** If the two ends are further apart, the time of the fault counts as unknown. */
-    private static final long PRECISION_MILLIS = 60_000;
+    private static final long PRECISION_MILLIS = 30_000;
 
     /** Returns the onset of the fault that all these members have. */
     static Onset of(List<Report> troubled) {
@@ -57,14 +57,14 @@ record Onset(long workedMillis, long beganMillis, boolean isOfFault) {
      * seen them work, they may fail all the time, so only a close coincidence counts.
      */
     boolean isAfter(Onset other) {
-        return isOfFault
+        return isStartKnown
                 ? outlasted(other, OVERLAP_MILLIS)
                 : beganMillis + OVERLAP_MILLIS < other.workedMillis;
     }
 
     /** Returns the time of the fault, or null if it is unknown. */
     @Nullable Instant time(Instant now) {
-        return isOfFault && workedMillis - beganMillis <= PRECISION_MILLIS
+        return isStartKnown && workedMillis - beganMillis <= PRECISION_MILLIS
                 ? now.minusMillis(beganMillis)
                 : null;
     }

@@ -77,7 +77,7 @@ final class Outages {
      */
     private record Outage(Problem problem, long beganMillis, int spread) {
 
-        /** Of the outages that began together, one that other callers do not have says the most. */
+        /** Among outages that began together, one that only a single caller has ranks first. */
         long rankedAge() {
             return beganMillis - (problem.kind() == CALLER_FAILS ? Onset.OVERLAP_MILLIS : 0);
         }
@@ -242,24 +242,7 @@ final class Outages {
                         : isIdle
                                 ? "The latest calls " + which + " failed."
                                 : "Calls " + which + " fail.";
-        String symptoms =
-                reports.stream()
-                        .map(it -> it.streak().symptom())
-                        .distinct()
-                        .sorted()
-                        .map(Symptom::text)
-                        .collect(Collectors.joining(" or "));
-        List<String> detail = new ArrayList<>();
-        if (others.isEmpty()) {
-            detail.add("This affects " + who + ", whose calls " + symptoms + ".");
-        } else {
-            detail.add(
-                    "They "
-                            + symptoms
-                            + ", but calls from "
-                            + names(others.stream().map(it -> nameAmong(it, reports)))
-                            + " succeed.");
-        }
+        List<String> detail = new ArrayList<>(List.of(evidence(who, reports, others)));
         if (isIdle && isFailing) {
             detail.add("No call has followed, as with an open circuit breaker.");
         } else if (isOfCaller) {
@@ -293,6 +276,24 @@ final class Outages {
                         affected),
                 onset.beganMillis(),
                 further.size());
+    }
+
+    /** Says how the calls go wrong, and whose calls succeed meanwhile. */
+    private static String evidence(String who, List<Report> reports, List<Report> others) {
+        String symptoms =
+                reports.stream()
+                        .map(it -> it.streak().symptom())
+                        .distinct()
+                        .sorted()
+                        .map(Symptom::text)
+                        .collect(Collectors.joining(" or "));
+        return others.isEmpty()
+                ? "This affects " + who + ", whose calls " + symptoms + "."
+                : "These calls "
+                        + symptoms
+                        + ", but calls from "
+                        + names(others.stream().map(it -> nameAmong(it, reports)))
+                        + " succeed.";
     }
 
     /** Names the member instead of its application if that also has a member on the other side. */

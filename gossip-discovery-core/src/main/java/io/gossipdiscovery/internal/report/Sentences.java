@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Puts names and numbers into sentences. */
-final class Sentences {
+public final class Sentences {
     /** The maximum number of names in a sentence. It gives the number of the others. */
     private static final int MAX_NAMES = 4;
 
@@ -36,7 +36,7 @@ final class Sentences {
     }
 
     /** Returns a question such as " Did you mean a or b?", or nothing if no name is similar. */
-    static String suggestion(String name, Collection<String> known) {
+    public static String suggestion(String name, Collection<String> known) {
         List<String> similar = SimilarNames.of(name, known);
         return similar.isEmpty() ? "" : " Did you mean " + String.join(" or ", similar) + "?";
     }

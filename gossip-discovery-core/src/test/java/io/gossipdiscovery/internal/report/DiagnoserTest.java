@@ -100,7 +100,7 @@ class DiagnoserTest {
                 .containsExactly(tuple(CALLER_FAILS, "orders"));
         assertThat(texts())
                 .containsExactly(
-                        "Calls from orders to billing fail. They ended with an error, but calls from cart and shop succeed."
+                        "Calls from orders to billing fail. These calls ended with an error, but calls from cart and shop succeed."
                                 + " Look at orders, and at the endpoints that it calls. Further up, calls from shop fail too.");
         assertThat(survey().callGraph().edges())
                 .filteredOn(it -> it.service().equals("billing"))

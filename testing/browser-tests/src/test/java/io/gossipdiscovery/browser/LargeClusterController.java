@@ -107,8 +107,7 @@ class LargeClusterController {
                 member.evidence(),
                 member.reporters(),
                 member.deadAt(),
-                member.agrees(),
-                member.disagreesSince());
+                member.agrees());
     }
 
     private static InstanceDescriptor copy(InstanceDescriptor instance, String id, String host) {

@@ -175,7 +175,10 @@ final class Statements {
         return false;
     }
 
-    /** Returns whether three of six calls in a row have lately failed for no particular reason. */
+    /**
+     * Returns whether three of six calls in a row have lately failed, the last of them for no
+     * particular reason.
+     */
     private boolean hasSeries(List<Pod> callers, String service) {
         List<Incident> failures =
                 callers.stream()
@@ -187,13 +190,9 @@ final class Statements {
                         .map(Attempt::failure)
                         .toList();
         return IntStream.range(0, failures.size())
-                .anyMatch(
-                        i ->
-                                Collections.frequency(
-                                                failures.subList(
-                                                        i, Math.min(i + 6, failures.size())),
-                                                Incident.NONE)
-                                        >= 3);
+                .filter(last -> failures.get(last) == Incident.NONE)
+                .mapToObj(last -> failures.subList(Math.max(0, last - 5), last + 1))
+                .anyMatch(six -> six.size() - Collections.frequency(six, null) >= 3);
     }
 
     /** A caller may be named only if the calls of another pod to the service really work. */
@@ -209,7 +208,10 @@ final class Statements {
                 && shop.pods.values().stream().anyMatch(it -> succeeds(it, service));
     }
 
-    /** Returns whether nearly all of a pod's calls to a service have succeeded for some time. */
+    /**
+     * Returns whether nearly all recent calls of a pod to a service have succeeded, apart from
+     * those that a fault failed before its repair.
+     */
     private boolean succeeds(Pod pod, String service) {
         List<Attempt> recent =
                 attemptsSince(pod, service, world.now().minusSeconds(30).minus(CACHE));
@@ -217,6 +219,7 @@ final class Statements {
                 && 4
                                 * recent.stream()
                                         .filter(it -> it.failure() != null && !it.isRejected())
+                                        .filter(it -> it.failure().ended == null)
                                         .count()
                         <= recent.size();
     }

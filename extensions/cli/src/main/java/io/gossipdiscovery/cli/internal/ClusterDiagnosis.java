@@ -67,6 +67,7 @@ public record ClusterDiagnosis(List<Problem> diagnosis, @Nullable CallGraph call
                         .filter(
                                 it ->
                                         it.kind() == ProblemKind.CALLS_UNKNOWN
+                                                || it.kind() == ProblemKind.NODE_IMPAIRED
                                                 || it.services().stream().anyMatch(isIt)
                                                 || it.affected().stream().anyMatch(isIt))
                         .toList();
@@ -91,13 +92,16 @@ public record ClusterDiagnosis(List<Problem> diagnosis, @Nullable CallGraph call
 
     private static String line(Problem problem) {
         Instant since = problem.since();
-        return since == null
-                ? problem.text()
-                : "%s (since %s). %s"
-                        .formatted(
-                                problem.summary().replaceFirst("\\.$", ""),
-                                since.truncatedTo(ChronoUnit.SECONDS),
-                                problem.detail());
+        String text =
+                since == null
+                        ? problem.text()
+                        : "%s (since %s). %s"
+                                .formatted(
+                                        problem.summary().replaceFirst("\\.$", ""),
+                                        since.truncatedTo(ChronoUnit.SECONDS),
+                                        problem.detail());
+        // The text says "this node", but the user has not chosen the node that answers.
+        return problem.kind() == ProblemKind.NODE_IMPAIRED ? problem.subject() + ": " + text : text;
     }
 
     public List<Edge> edges() {

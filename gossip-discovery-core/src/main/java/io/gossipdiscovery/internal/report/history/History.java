@@ -382,7 +382,10 @@ public final class History implements MemberListener {
     /** Records a problem that makes calls fail. */
     public synchronized void callsFail(Problem problem) {
         if (isNews(failing, problem.subject())) {
-            Instant at = Objects.requireNonNullElse(problem.since(), now());
+            // An outage that lasts is recorded again, because its first entry leaves the last hour.
+            Instant since = problem.since();
+            Instant at =
+                    since != null && since.plus(REPEAT_INTERVAL).isAfter(now()) ? since : now();
             add(
                     new HistoryEntry(
                             at,

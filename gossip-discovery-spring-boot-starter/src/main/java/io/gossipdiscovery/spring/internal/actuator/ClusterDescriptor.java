@@ -7,7 +7,6 @@ import io.gossipdiscovery.internal.balancer.CallStatistics;
 import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.internal.report.CallGraph;
 import io.gossipdiscovery.internal.report.Explanation;
-import io.gossipdiscovery.internal.report.Explanation.Agreement;
 import io.gossipdiscovery.internal.report.Explanation.Status;
 import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.internal.report.SettingsComparison;
@@ -99,12 +98,10 @@ public record ClusterDescriptor(
             @Nullable FailureEvidence evidence,
             @Nullable Integer reporters,
             @Nullable Instant deadAt,
-            @Nullable Boolean agrees,
-            @Nullable Instant disagreesSince) {
+            @Nullable Boolean agrees) {
         static MemberDescriptor of(Member member, Explanation explanation) {
             Status status = explanation.status();
-            Agreement agreement = explanation.agreement();
-            boolean disagrees = Boolean.FALSE.equals(agreement.isSame());
+
             return new MemberDescriptor(
                     member.name(),
                     member.id().address().toString(),
@@ -120,8 +117,7 @@ public record ClusterDescriptor(
                     status.evidence(),
                     status.evidence() == null ? null : status.reporters(),
                     member.status() == MemberStatus.SUSPECT ? status.deadAt() : null,
-                    agreement.isSame(),
-                    disagrees ? agreement.differentSince() : null);
+                    explanation.agreement().isSame());
         }
     }
 

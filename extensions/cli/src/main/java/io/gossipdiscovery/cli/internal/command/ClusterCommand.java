@@ -3,7 +3,7 @@ package io.gossipdiscovery.cli.internal.command;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterDiagnosis;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.common.SimilarNames;
+import io.gossipdiscovery.internal.report.Sentences;
 import io.gossipdiscovery.model.ProblemKind;
 
 import picocli.CommandLine.ParentCommand;
@@ -85,13 +85,8 @@ abstract class ClusterCommand implements Callable<Integer> {
 
         /** Creates a failed result for an unknown name, with suggestions of similar names. */
         static Answer unknown(String sentence, String name, Collection<String> known) {
-            return new Answer(false, List.of(), List.of(sentence + suggestion(name, known)));
-        }
-
-        /** Returns a sentence such as " Did you mean a or b?", or nothing if no name is similar. */
-        static String suggestion(String name, Collection<String> known) {
-            List<String> similar = SimilarNames.of(name, known);
-            return similar.isEmpty() ? "" : " Did you mean " + String.join(" or ", similar) + "?";
+            return new Answer(
+                    false, List.of(), List.of(sentence + Sentences.suggestion(name, known)));
         }
 
         /** Returns names as text, such as "a, b, c, d, e and 7 others". */

@@ -13,6 +13,7 @@ import io.gossipdiscovery.cli.internal.node.AgentCommand;
 import io.gossipdiscovery.cli.internal.node.SharedOptions;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.report.Sentences;
 import io.gossipdiscovery.model.Address;
 
 import picocli.CommandLine;
@@ -47,7 +48,7 @@ import java.util.regex.Pattern;
             "0:yes: the fact holds, or the list is complete",
             "1:no, or not before the timeout",
             "2:wrong usage",
-            "3:unknown: no node answered, or none of some application"
+            "3:unknown: no node answered, or no member of some application did"
         },
         footer = {
             "",
@@ -204,7 +205,7 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
                 argument.startsWith("-")
                         ? command.options().stream().map(OptionSpec::longestName).toList()
                         : List.copyOf(command.subcommands().keySet());
-        return "." + Answer.suggestion(argument, known);
+        return "." + Sentences.suggestion(argument, known);
     }
 
     void printError(String message) {

@@ -2,6 +2,7 @@ package io.gossipdiscovery.cli.internal.command;
 
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
+import io.gossipdiscovery.internal.report.Sentences;
 import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.KeySource;
 import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
@@ -49,7 +50,7 @@ final class LaneCommand extends ClusterCommand {
                     "The lane "
                             + lane
                             + " has no instance, so marked requests go to the shared ones."
-                            + Answer.suggestion(lane, view.catalog().lanes().keySet()));
+                            + Sentences.suggestion(lane, view.catalog().lanes().keySet()));
         }
         return new Answer(
                 exists, Map.of(LaneMarks.HEADER, mark), List.of(LaneMarks.HEADER + ": " + mark));

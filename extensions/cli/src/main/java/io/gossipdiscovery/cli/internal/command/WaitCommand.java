@@ -8,6 +8,7 @@ import io.gossipdiscovery.cli.internal.RecentlyTerminatedInstances;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.report.NodeSelections;
 import io.gossipdiscovery.internal.report.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.Sentences;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.ServiceLane;
 
@@ -153,7 +154,7 @@ final class WaitCommand extends ClusterCommand {
                             : "No node knows the service "
                                     + service
                                     + "."
-                                    + Answer.suggestion(service, known));
+                                    + Sentences.suggestion(service, known));
         } else {
             byCount.forEach(
                     (count, nodes) ->

@@ -8,6 +8,7 @@ import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.SiteLink.State;
 
@@ -108,6 +109,21 @@ class SitesCommandTest {
 
         announce(State.DISCONNECTED, "");
         assertResult(cluster.run("explain", "orders"), 1, "Those in us are only a last resort.");
+    }
+
+    @Test
+    void aServiceWhoseOnlyImportCannotBeCalledHasNoInstance() {
+        Instance tax =
+                Instance.of("tax", "tax-1", "10.9.0.9", 80)
+                        .withRemote(new Instance.Remote("us", true, true, 0));
+        link.externalInstances()
+                .register(tax.withStatus(InstanceStatus.OUT_OF_SERVICE), ExternalState.ELSEWHERE);
+        TestCluster.await(() -> !orders.catalog().remote("tax").isEmpty());
+
+        assertResult(
+                cluster.run("services"),
+                1,
+                "tax has no instance. Those in other sites cannot be called.");
     }
 
     @Test

@@ -177,6 +177,9 @@ class TerminalTest {
         if (request instanceof ReadOnlyRequest.Selections it && !sendsOnlyDetails) {
             return it.encodeResponse(it.anyResponse());
         }
+        if (request instanceof ReadOnlyRequest.Terminated it) {
+            return it.encodeResponse(List.of());
+        }
         if (request instanceof ReadOnlyRequest.Report it) {
             return it.encodeResponse(
                     new NodeReport(

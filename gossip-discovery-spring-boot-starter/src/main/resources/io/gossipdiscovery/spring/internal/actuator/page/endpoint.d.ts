@@ -276,7 +276,6 @@ export interface MemberDescriptor {
     reporters?: number;
     deadAt?: Instant;
     agrees?: boolean;
-    disagreesSince?: Instant;
 }
 
 export type MemberStatus =

@@ -6,10 +6,9 @@ import type * as json from './endpoint.js';
 export type Report = json.ClusterDescriptor &
     Required<Pick<json.ClusterDescriptor, 'members' | 'services' | 'absent' | 'events' | 'diagnosis'>>;
 
-export interface Member extends Omit<json.MemberDescriptor, 'started' | 'since' | 'disagreesSince'> {
+export interface Member extends Omit<json.MemberDescriptor, 'started' | 'since'> {
     started: number;
     since?: number;
-    disagreesSince?: number;
 }
 
 /** The states that an instance itself can have. A suspect is shown as frozen if its member is. */

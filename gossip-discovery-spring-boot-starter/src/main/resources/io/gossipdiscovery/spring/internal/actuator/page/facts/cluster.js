@@ -85,7 +85,6 @@ function readMember(member) {
         ...member,
         started: Date.parse(member.started),
         since: toTime(member.since),
-        disagreesSince: toTime(member.disagreesSince),
     };
 }
 

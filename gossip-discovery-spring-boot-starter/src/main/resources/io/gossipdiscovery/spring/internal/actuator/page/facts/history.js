@@ -77,7 +77,7 @@ export function listEntries(cluster, found, rollouts, problems, now) {
         // Current ejections are already shown in the section "Not called now".
         .filter(event => event.kind !== 'EJECTED' || !ejected.has(event.member ?? ''))
         // The headline or the section "Problems" tells an outage while it lasts.
-        .filter(event => event.kind !== 'CALLS_FAILED' || !problemsOf(problems, [event.service ?? '']).length)
+        .filter(event => event.kind !== 'CALLS_FAILED' || !problemsOf(problems, [event.service ?? '']).some(it => it.affectsCalls))
         .filter(event => !rollouts.some(rollout => belongsTo(event, rollout)));
     return [
         ...groupEvents(events).map(group => describeEvents(group, cluster)),
@@ -197,7 +197,7 @@ export function eventText(event, cluster) {
         case 'OUTLIER':
             return `got fewer calls from this application: ${event.reason}`;
         case 'CALLS_FAILED':
-            return `had a problem. ${event.reason?.replace(/\.$/, '')}`;
+            return `had the problem "${event.reason?.replace(/\.$/, '')}"`;
         case 'PUBLISHED':
             return `published the event ${event.published}`;
         case 'DISAGREED':
