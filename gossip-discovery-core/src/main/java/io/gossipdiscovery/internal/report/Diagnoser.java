@@ -123,13 +123,15 @@ public final class Diagnoser {
             return Optional.of(
                     ofThisNode(NODE_IMPAIRED, failure + ".", "It shows what it knew before."));
         }
-        if (seen.isolatedSince() != null) {
+        // A few failed probes of one frozen member isolate a node of a small cluster for a moment.
+        Instant isolated = seen.isolatedSince();
+        if (isolated != null && isolated.plus(LONG_SILENCE).isBefore(seen.now())) {
             return Optional.of(
                     ofThisNode(
                                     NODE_IMPAIRED,
                                     "This node gets no reply from any member.",
                                     "It shows what it knew before.")
-                            .about(List.of(), seen.isolatedSince()));
+                            .about(List.of(), isolated));
         }
         return isUnreached
                 ? Optional.of(
@@ -352,8 +354,9 @@ public final class Diagnoser {
     }
 
     private Problem lost(String service, List<Loss> lost) {
-        String name = lost.get(0).instance.name();
-        String fact = name + " " + lost.get(0).what + ".";
+        Loss latest = lost.get(lost.size() - 1);
+        String name = latest.instance.name();
+        String fact = name + " " + latest.what + ".";
         boolean isSevere = isSevere(lost, catalog.all(service));
         Problem problem =
                 lost.size() == 1

@@ -89,6 +89,16 @@ class DiagnoserTest {
     }
 
     @Test
+    void onlyAnIsolationThatLastsIsTold() {
+        history.isolationChanged(true);
+        pass(5);
+        assertThat(diagnose()).isEmpty();
+
+        pass(6);
+        assertThat(texts()).singleElement().asString().startsWith("This node gets no reply");
+    }
+
+    @Test
     void aCallerIsNamedIfOthersSucceed() {
         work("shop-1 orders", "orders-1 billing", "cart-1 billing", "shop-1 billing");
 
