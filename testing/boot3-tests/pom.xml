@@ -24,7 +24,7 @@
             **/Applications.java,**/Backend.java,**/BootLine.java,**/CallerApplications.java,**/Callers.java,**/Certificate.java,**/Http.java,
             **/RestartingApplication.java,**/ShopApplication.java,**/ImpostorTest.java,**/OutlierInstanceTest.java,**/OwnRulesTest.java,
             **/AdminServerTest.java,**/SitesBesideRegistryTest.java,**/Sites.java,**/GatewaySignalsTest.java,**/IngressLoopTest.java,**/ChecklistTest.java,
-            **/GuidePropertiesTest.java,**/LanesTest.java,**/LaneApplications.java,**/PriceChanged.java,test/resources/**</boot3.included>
+            **/GuidePropertiesTest.java,**/LanesTest.java,**/LaneBreakersTest.java,**/LaneApplications.java,**/PriceChanged.java,test/resources/**</boot3.included>
     </properties>
 
     <dependencies>
@@ -127,6 +127,16 @@
         <dependency>
             <groupId>org.springframework.cloud</groupId>
             <artifactId>spring-cloud-starter-circuitbreaker-resilience4j</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.github.resilience4j</groupId>
+            <artifactId>resilience4j-reactor</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.aspectj</groupId>
+            <artifactId>aspectjweaver</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -78,8 +78,7 @@ public interface Catalog {
     /**
      * Returns the instances of all {@linkplain io.gossipdiscovery.model.ServiceLane lanes}, sorted
      * by lane and then by the service name in lower case. No other lookup or listing includes them.
-     * If the last instance of a service in a lane has crashed, it stays listed for an hour, unless
-     * another one comes up. Later catalogs return the same objects until they change.
+     * Later catalogs return the same objects until they change.
      */
     @UnstableApi
     Map<String, Map<String, List<CatalogEntry>>> lanes();

@@ -45,7 +45,6 @@ public final class CatalogKeeper {
     private final RegistrationIndex registrations = new RegistrationIndex();
     private final SiteLinks links = new SiteLinks();
     private final UnconfirmedInstances unconfirmed = new UnconfirmedInstances(registrations, links);
-    private final CrashedLanes crashes = new CrashedLanes();
     private final PortCheckScheduler checks = new PortCheckScheduler(catalog.lookups);
     private final PortCheckResults ports = new PortCheckResults(checks);
 
@@ -100,7 +99,6 @@ public final class CatalogKeeper {
                     Member before = registrations.memberAt(address);
                     replying += countIfReplying(member) - countIfReplying(before);
                     links.replace(before, member);
-                    crashes.memberChanged(before, member, nowNanos);
                     services.addAll(registrations.replace(address, member));
                     services.addAll(unconfirmed.servicesFrom(address));
                 });
@@ -121,7 +119,6 @@ public final class CatalogKeeper {
                     .forEach(it -> ports.distrustOne(service));
         }
         unconfirmed.update(service, before, now);
-        crashes.listed(service, now.listed());
         listings.compute(
                 service,
                 (key, old) -> now.listed().isEmpty() && now.copies().isEmpty() ? null : now);
@@ -136,7 +133,6 @@ public final class CatalogKeeper {
         boolean isBatchOver = Math.abs(nowNanos - sweptNanos) >= BATCH_NANOS;
         if (isBatchOver) {
             services.addAll(unconfirmed.sweep(this::isClosed, this::isAlive));
-            services.addAll(crashes.expire(nowNanos));
             checks.sweep(peers());
             sweptNanos = nowNanos;
         }
@@ -148,7 +144,7 @@ public final class CatalogKeeper {
 
     /** Returns in how many nanoseconds to call {@link #advance} again, if anything is pending. */
     public OptionalLong waitNanos() {
-        return checks.isIdle() && unconfirmed.isEmpty() && crashes.isEmpty()
+        return checks.isIdle() && unconfirmed.isEmpty()
                 ? OptionalLong.empty()
                 : OptionalLong.of(
                         ports.hasChanges()
@@ -248,9 +244,6 @@ public final class CatalogKeeper {
             entries.add(entry(it, sites));
         }
         unconfirmed.of(name).forEach(it -> entries.add(entry(it, sites)));
-        if (entries.isEmpty()) {
-            crashes.of(name).ifPresent(entries::add);
-        }
         return new CatalogSnapshot.Service(entries, listing.copies());
     }
 

@@ -17,7 +17,6 @@ import io.gossipdiscovery.internal.report.SettingsComparison;
 import io.gossipdiscovery.internal.report.SharedResult;
 import io.gossipdiscovery.internal.report.TerminatedInstance;
 import io.gossipdiscovery.internal.transport.Counters;
-import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
@@ -76,11 +75,6 @@ public final class NodeDiagnostics implements Diagnostics {
      */
     public void setLaneCalls(Supplier<Map<String, RecentCalls>> calls) {
         node.diagnosis().outgoing.setLanes(calls);
-    }
-
-    /** Returns the marks of lanes for the keys that this node has now. */
-    public LaneMarks laneMarks() {
-        return node.laneMarks();
     }
 
     /** Sets the name under which this node's calls are shown if it registers no service. */

@@ -7,6 +7,7 @@ import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.messaging.Messaging;
 import io.gossipdiscovery.model.Address;
@@ -166,6 +167,11 @@ public final class RunningNode implements GossipDiscovery {
     @Override
     public NodeDiagnostics diagnostics() {
         return diagnostics;
+    }
+
+    /** Returns the marks of lanes for the keys that this node has now. */
+    public LaneMarks laneMarks() {
+        return node.laneMarks();
     }
 
     @Override

@@ -118,41 +118,6 @@ class LaneCatalogTest {
     }
 
     @Test
-    void aCrashStaysListedForAnHourButAStopDoesNot() {
-        kill(start("orders", "crashed"), Result.REFUSED);
-        set(start("orders", "stopped"), MemberStatus.LEFT);
-        kill(
-                set(
-                        withStatus(start("orders", "drained"), InstanceStatus.DRAINING),
-                        MemberStatus.ALIVE),
-                Result.REFUSED);
-
-        pass(CrashedLanes.REMEMBERED.minusSeconds(1));
-        assertThat(keeper.catalog().lanes()).containsOnlyKeys("crashed");
-        assertThat(usable("orders", "crashed")).isEmpty();
-        assertThat(keeper.waitNanos()).isPresent();
-
-        pass(Duration.ofSeconds(2));
-        assertThat(keeper.catalog().lanes()).isEmpty();
-        assertThat(keeper.waitNanos()).isEmpty();
-    }
-
-    @Test
-    void onlyARestartThatComesUpEndsACrash() {
-        kill(start("orders", "pr-42"), Result.REFUSED);
-        set(
-                set(
-                        withStatus(member("orders", "pr-42"), InstanceStatus.STARTING),
-                        MemberStatus.ALIVE),
-                MemberStatus.LEFT);
-        pass(Duration.ofSeconds(5));
-        assertThat(keeper.catalog().inLane("orders", "pr-42")).hasSize(1);
-
-        set(start("orders", "pr-42"), MemberStatus.LEFT);
-        assertThat(keeper.catalog().lanes()).isEmpty();
-    }
-
-    @Test
     void aLaneAtTheAddressOfADeadSharedInstanceGetsNoneOfItsCalls() {
         Member shared = start("orders", "");
         kill(shared, Result.ACCEPTED);
@@ -167,8 +132,8 @@ class LaneCatalogTest {
     }
 
     @Test
-    void thousandsOfLanesLeaveOnlyTheLatestCrashes() {
-        for (int i = 0; i < 3 * CrashedLanes.MAX_CRASHES; i++) {
+    void lanesThatHaveEndedLeaveNothingBehind() {
+        for (int i = 0; i < 100; i++) {
             Member it = start("orders", "pr-" + i);
             if (i % 2 == 0) {
                 set(it, MemberStatus.LEFT);
@@ -179,10 +144,6 @@ class LaneCatalogTest {
         }
         pass(Duration.ofSeconds(30));
 
-        assertThat(keeper.catalog().lanes())
-                .hasSize(CrashedLanes.MAX_CRASHES)
-                .doesNotContainKey("pr-1");
-        pass(CrashedLanes.REMEMBERED);
         assertThat(keeper.catalog().lanes()).isEmpty();
         assertThat(keeper.waitNanos()).isEmpty();
     }

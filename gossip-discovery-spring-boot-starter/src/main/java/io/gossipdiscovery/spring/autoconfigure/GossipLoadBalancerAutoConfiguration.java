@@ -1,13 +1,10 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
 import io.gossipdiscovery.spring.internal.lane.Lanes;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallHeaders;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingLoadBalancerClient;
-import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -16,7 +13,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
@@ -58,19 +54,6 @@ public final class GossipLoadBalancerAutoConfiguration {
     @ConditionalOnMissingBean
     ConnectionCheck gossipConnectionCheck(ObjectProvider<SslBundles> bundles) {
         return new ConnectionCheck(bundles.getIfUnique());
-    }
-
-    @Bean("gossip.lanes")
-    @ConditionalOnMissingBean
-    Lanes gossipLanes(NodeLifecycle node, ApplicationRouting routing) {
-        return new Lanes(node, routing);
-    }
-
-    @Bean("gossip.incomingHeadersHandler")
-    @ConditionalOnWebApplication
-    @ConditionalOnMissingBean
-    IncomingHeaders.Handler gossipIncomingHeadersHandler() {
-        return new IncomingHeaders.Handler();
     }
 
     @Bean("gossip.callHeaders")

@@ -11,6 +11,7 @@ import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.transport.encryption.LaneMark;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
@@ -144,9 +145,9 @@ final class Cluster implements AutoCloseable {
     void callInLane(String service, String lane) {
         LaneBalancers lanes = application.getBean(Lanes.class).balancers();
         long now = System.nanoTime();
-        lanes.recorderOf(service, lane)
-                .orElseThrow()
-                .start(lanes.pick(service, lane, List.of()).orElseThrow(), now)
+        LaneMark mark = LaneMark.parse(lane);
+        lanes.recorderOf(service, mark)
+                .start(lanes.pick(service, mark, List.of()).orElseThrow(), now)
                 .end(Outcome.SUCCESS, now);
     }
 

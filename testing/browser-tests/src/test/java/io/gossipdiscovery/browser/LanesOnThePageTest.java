@@ -42,7 +42,7 @@ class LanesOnThePageTest {
         cluster.keepCallingFrom("pr-42", "stock", ".*");
         cluster.kill("pr-7");
 
-        browser.await(".lanes", "marked calls fail");
+        browser.await("main:not(:has([data-service='orders@pr-7'])) .lanes", "Lane pr-42");
         browser.await(".counts", count);
         browser.click("[data-service='orders']");
         browser.await(".callers [data-service='gateway']", "to lane pr-42");

@@ -32,7 +32,7 @@ public final class Demonstration implements AutoCloseable {
               f  let an instance fail its calls. If all do, every page names the outage
               h  heal the slow and the failing instances
               n  start a new instance
-              l  start an instance in a lane, which gets only marked requests
+              l  start a preview in a lane, and print its link
               c  count where the next calls go
               q  quit
             """;
@@ -174,11 +174,8 @@ public final class Demonstration implements AutoCloseable {
     }
 
     private void startLane() {
-        say("Starting an instance of orders in a lane ...");
-        String lane = system.startLane(CLUSTER);
-        say(
-                "Only requests with this header reach it:%n%n    curl -H 'Gossip-Lane: %s' %s/%n",
-                lane, system.shop().url());
+        say("Starting a preview of orders, and a copy of shop that leads to it ...");
+        say("Only this link reaches the preview:%n%n    %s%n", system.startLane(CLUSTER));
     }
 
     private void heal() {

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -46,28 +47,24 @@ final class SampleSystem implements AutoCloseable {
     }
 
     /**
-     * Starts an instance of {@code orders} in a new lane, and returns its name once {@code shop}
-     * can call it.
+     * Starts {@code orders} and a copy of {@code shop} in a new lane, and returns the link of that
+     * copy once it answers.
      */
     String startLane(String setting) {
-        String lane = "pr-" + (42 + lanes.size());
-        lanes.add(
-                new SampleProcess(
-                        "orders",
-                        "orders-" + lane,
-                        List.of(setting, "--gossip.discovery.lane=" + lane)));
-        await("shop knows " + lane)
-                .until(
-                        () ->
-                                shop.get("/actuator/gossip")
-                                        .get("lanes")
-                                        .valueStream()
-                                        .anyMatch(
-                                                it ->
-                                                        it.get("lane").asString().equals(lane)
-                                                                && it.at("/instances/0/callable")
-                                                                        .asBoolean()));
-        return lane;
+        String lane = "pr-" + (42 + lanes.size() / 2);
+        List<String> settings =
+                List.of(
+                        setting,
+                        "--gossip.discovery.lane=" + lane,
+                        "--gossip.discovery.lane-services=orders");
+        SampleProcess front = new SampleProcess("shop", "shop-" + lane, settings);
+        lanes.add(front);
+        lanes.add(new SampleProcess("orders", "orders-" + lane, settings));
+        String link = front.url() + "/";
+        await(link + " answers")
+                .ignoreException(CompletionException.class)
+                .until(() -> front.get("/").get("servedBy").asString(), ("orders-" + lane)::equals);
+        return link;
     }
 
     /**

@@ -27,6 +27,8 @@ class LanesGuideIT extends GuideWalkthrough {
         laptop.start("java -jar shop.jar");
         laptop.start(text("changed-orders.jar"));
 
+        laptop.start(text("lane-services=orders"));
+        laptop.check(page.block("localhost:8084"));
         laptop.check(page.block("Gossip-Lane: pr-42"));
     }
 
@@ -42,7 +44,7 @@ class LanesGuideIT extends GuideWalkthrough {
         laptop.start(text("changed-orders.jar").strip() + cluster);
 
         laptop.check(page.block("gossip wait"));
-        laptop.awaitOutput("curl -fsS -H 'Gossip-Lane: pr-42' 10.0.0.8:8080", "two books");
+        laptop.awaitOutput("curl -sS -H 'Gossip-Lane: pr-42' 10.0.0.8:8080", "is not valid");
     }
 
     private void build() throws IOException {

@@ -56,6 +56,7 @@ import reactor.core.scheduler.Schedulers;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -115,6 +116,21 @@ final class LaneApplications {
                 throw new ResponseStatusException(HttpStatus.BAD_GATEWAY);
             }
             return whoami();
+        }
+    }
+
+    /** A preview that gets as far as creating its beans. */
+    @Configuration(proxyBeanMethods = false)
+    @Import(Leaf.class)
+    static class FailingLeaf {
+        static final String ERROR = "The preview cannot start";
+
+        static volatile Callable<?> whileStarting;
+
+        @Bean
+        Object database() throws Exception {
+            whileStarting.call();
+            throw new IllegalStateException(ERROR);
         }
     }
 

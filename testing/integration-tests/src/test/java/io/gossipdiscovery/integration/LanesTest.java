@@ -10,6 +10,7 @@ import static org.springframework.boot.WebApplicationType.SERVLET;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.integration.LaneApplications.FailingLeaf;
 import io.gossipdiscovery.integration.LaneApplications.Leaf;
 import io.gossipdiscovery.integration.LaneApplications.MvcGateway;
 import io.gossipdiscovery.integration.LaneApplications.Orders;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -118,7 +120,7 @@ class LanesTest {
                 Leaf.class,
                 "gossip.discovery.services[0].name=random",
                 "gossip.discovery.services[0].port=1");
-        mark = markOf("pr-42");
+        mark = markOf("pr-42", "stock");
         gateways.forEach(
                 it ->
                         await().atMost(LIMIT)
@@ -201,30 +203,33 @@ class LanesTest {
     }
 
     @Test
-    void aBadMarkChoosesNothingAndIsNotLogged(CapturedOutput output) throws Exception {
+    void aBadMarkIsRefusedAndNotLogged(CapturedOutput output) throws Exception {
         String cluster = shop.getBean(NodeLifecycle.class).cluster();
         List<String[]> bad =
                 List.of(
                         new String[] {"pr-42"},
-                        new String[] {"pr-42."},
+                        new String[] {"pr-42:stock"},
+                        new String[] {"pr-42:stock:"},
+                        new String[] {mark.replace("stock", "orders")},
                         new String[] {""},
                         new String[] {mark.substring(0, mark.length() - 1)},
-                        new String[] {markOf("pr-43").replace("pr-43", "pr-42")},
+                        new String[] {markOf("pr-43", "stock").replace("pr-43", "pr-42")},
                         new String[] {mark, mark},
                         new String[] {mark, "pr-43"},
                         new String[] {mark + "," + mark},
                         new String[] {mark + "A".repeat(4000)},
-                        new String[] {markOf("pr-42", KEY, "another-cluster")},
-                        new String[] {markOf("pr-42", EncryptionKey.generate(), cluster)});
+                        new String[] {sign(KEY, "another-cluster", "pr-42", "stock")},
+                        new String[] {sign(EncryptionKey.generate(), cluster, "pr-42", "stock")});
         int logged = output.length();
 
         for (String[] marks : bad) {
-            for (var entrance : List.of(gateways.get(0), gateways.get(1), shop)) {
-                assertThat(get(entrance, "/chain/whoami", marks).body()).isEqualTo(SHARED);
-                assertThat(get(entrance, "/chain/mark", marks).body())
-                        .isEqualTo("shop orders none");
+            for (var entrance : List.of(gateways.get(0), gateways.get(1), shop, orders, stock)) {
+                var response = get(entrance, "/chain/whoami", marks);
+                assertThat(response.statusCode()).isEqualTo(400);
+                assertThat(response.headers().allValues("Cache-Control"))
+                        .containsExactly("no-store");
+                assertThat(response.body()).startsWith("The header Gossip-Lane is not valid");
             }
-            assertThat(get(orders, "/chain/whoami", marks).body()).isEqualTo("orders stock");
         }
 
         assertThat(output.toString().substring(logged))
@@ -260,8 +265,8 @@ class LanesTest {
             assertThat(get(gateway, "/whoami", mark).body())
                     .as("a filter has removed it")
                     .isEqualTo("stock");
-            assertThat(get(gateway, "/chain/mark", markOf("absent")).body())
-                    .isEqualTo("shop orders " + markOf("absent"));
+            assertThat(get(gateway, "/chain/mark", markOf("absent", "billing")).body())
+                    .isEqualTo("shop orders " + markOf("absent", "billing"));
         }
     }
 
@@ -280,7 +285,7 @@ class LanesTest {
         assertThat(get(shop, "/actuator/gossip/targets").body())
                 .contains("stock")
                 .doesNotContain("pr-42");
-        String secret = mark.substring("pr-42.".length());
+        String secret = mark.substring("pr-42:stock:".length());
         assertThat(get(shop, "/actuator/gossip?calls=true", mark).body())
                 .contains("\"lane\":\"pr-42\"")
                 .doesNotContain(secret);
@@ -289,16 +294,23 @@ class LanesTest {
 
     @Test
     void aLaneInstanceMarksItsOwnCalls() throws Exception {
-        try (var inLane = startInLane(REACTIVE, "orders", "pr-7", Orders.class)) {
-            assertThat(get(inLane, "/chain/mark").body())
-                    .isEqualTo("orders@pr-7 " + markOf("pr-7"));
+        try (var inLane =
+                startInLane(
+                        REACTIVE,
+                        "orders",
+                        "pr-7",
+                        Orders.class,
+                        "gossip.discovery.lane-services=billing")) {
+            String own = markOf("pr-7", "orders", "billing");
+            assertThat(get(inLane, "/chain/mark").body()).isEqualTo("orders@pr-7 " + own);
             assertThat(
                             inLane.getBean(RestTemplate.class)
                                     .getForObject("http://stock/mark", String.class))
-                    .isEqualTo(markOf("pr-7"));
+                    .isEqualTo(own);
             assertThat(get(inLane, "/chain/whoami", mark).body())
                     .isEqualTo("orders@pr-7 stock@pr-42");
-            assertThat(get(gateways.get(0), "/chain/whoami", markOf("pr-7")).body())
+            assertThat(get(gateways.get(0), "/chain/whoami", markOf("pr-7", "billing")).body())
+                    .as("a service that the mark does not name")
                     .isEqualTo("shop orders@pr-7 stock");
             await().atMost(LIMIT)
                     .untilAsserted(
@@ -307,7 +319,8 @@ class LanesTest {
                                             .contains("shop orders@pr-7", "orders@pr-7 stock"));
         }
         awaitLane("orders", "pr-7", List::isEmpty);
-        assertThat(get(gateways.get(0), "/chain/whoami", markOf("pr-7")).body()).isEqualTo(SHARED);
+        assertThat(get(gateways.get(0), "/chain/whoami", markOf("pr-7", "billing")).body())
+                .isEqualTo(SHARED);
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(edges()).noneMatch(it -> it.contains("pr-7")));
     }
@@ -326,7 +339,8 @@ class LanesTest {
     @Test
     void aBrokenLaneCountsForNoSharedService() throws Exception {
         for (int i = 0; i < 40; i++) {
-            assertThat(get(gateways.get(i % 2), "/chain/broken", mark).statusCode())
+            String either = i < 38 ? mark : markOf("unknown", "stock");
+            assertThat(get(gateways.get(i % 2), "/chain/broken", either).statusCode())
                     .isGreaterThanOrEqualTo(500);
         }
 
@@ -346,8 +360,7 @@ class LanesTest {
     }
 
     @Test
-    void retriesStayInTheLaneAndACrashIsAnErrorUntilARestart(CapturedOutput output)
-            throws Exception {
+    void retriesStayInTheLane() throws Exception {
         var first = startInLane(SERVLET, "stock", "pr-9", Leaf.class);
         var second =
                 startInLane(
@@ -358,7 +371,7 @@ class LanesTest {
                         "gossip.discovery.instance-id=second");
         awaitLane(
                 "stock", "pr-9", it -> it.size() == 2 && it.stream().allMatch(CatalogEntry::isUp));
-        String mark = markOf("pr-9");
+        String mark = markOf("pr-9", "stock");
 
         Applications.stopServer(first);
         for (int i = 0; i < 4; i++) {
@@ -371,21 +384,123 @@ class LanesTest {
 
         Applications.kill(first);
         Applications.kill(second);
-        awaitLane(
-                "stock",
-                "pr-9",
-                it -> it.size() == 1 && it.get(0).state() == InstanceState.UNREACHABLE);
-        assertThat(get(shop, "/way/restClient", mark).statusCode()).isEqualTo(503);
-        assertThat(get(orders, "/way/delayedWebClient", mark).statusCode()).isEqualTo(503);
+    }
+
+    @Test
+    void noStateOfAPreviewLetsTheSharedCodeAnswer(CapturedOutput output) throws Exception {
+        String mark = markOf("pr-5", "stock");
+        FailingLeaf.whileStarting = () -> assertUnavailable(mark, shop);
+        assertThatThrownBy(() -> startInLane(SERVLET, "stock", "pr-5", FailingLeaf.class))
+                .hasRootCauseMessage(FailingLeaf.ERROR);
+        assertUnavailable(mark, shop);
+
+        var crashing = startInLane(SERVLET, "stock", "pr-5", Leaf.class);
+        assertThat(get(shop, "/way/restClient", mark).body()).isEqualTo("stock@pr-5");
+        Applications.kill(crashing);
+        assertThat(get(shop, "/way/restClient", mark).statusCode()).isGreaterThanOrEqualTo(500);
+        awaitLane("stock", "pr-5", List::isEmpty);
+        try (var late = start(SERVLET, "late", Shop.class)) {
+            assertUnavailable(mark, late);
+        }
+        for (var gateway : gateways) {
+            assertThat(get(gateway, "/chain/whoami", mark).statusCode())
+                    .isGreaterThanOrEqualTo(500);
+            var response = get(gateway, "/chain/whoami", markOf("pr-5", "shop"));
+            assertThat(response.statusCode() + " " + response.body())
+                    .startsWith("503 Calls to shop in the lane pr-5 fail");
+        }
+
+        startInLane(SERVLET, "stock", "pr-5", Leaf.class).close();
+        awaitLane("stock", "pr-5", List::isEmpty);
+        assertUnavailable(mark, withSpringRetry);
+        assertThat(get(shop, "/way/restClient").body()).isEqualTo("stock");
         await().atMost(LIMIT)
                 .untilAsserted(
-                        () -> assertThat(output).contains("Calls to stock in the lane pr-9 fail"));
-        assertThat(get(shop, "/way/restClient").body()).isEqualTo("stock");
+                        () -> assertThat(output).contains("Calls to stock in the lane pr-5 fail"));
+    }
 
-        try (var third = startInLane(SERVLET, "stock", "pr-9", Leaf.class)) {
-            assertThat(get(shop, "/way/restClient", mark).body())
-                    .isEqualTo(get(third, "/whoami").body());
+    private Void assertUnavailable(String mark, ConfigurableApplicationContext caller)
+            throws Exception {
+        List<HttpResponse<String>> responses = new ArrayList<>();
+        for (String way :
+                List.of(
+                        "restClient",
+                        "restTemplate",
+                        "webClient",
+                        "returnedMono",
+                        "feign",
+                        "circuitBreaker",
+                        "async")) {
+            responses.add(get(caller, "/way/" + way, mark));
         }
+        responses.add(get(orders, "/way/delayedWebClient", mark));
+        responses.add(get(orders, "/way/boundedElastic", mark));
+        assertThat(responses)
+                .allSatisfy(
+                        it ->
+                                assertThat(it.statusCode() + " " + it.body())
+                                        .startsWith("503 Calls to stock in the lane pr-5 fail"));
+        return null;
+    }
+
+    @Test
+    void aSharedInstanceRefusesARequestWhoseMarkNamesIt() throws Exception {
+        String both = markOf("pr-42", "orders", "stock");
+
+        for (var shared : List.of(stock, orders)) {
+            var response = get(shared, "/whoami", both);
+            assertThat(response.statusCode()).isEqualTo(503);
+            assertThat(response.body()).contains("in the lane pr-42", "Share a link");
+        }
+        assertThat(get(shop, "/whoami", both).body()).isEqualTo("shop");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SERVLET", "REACTIVE"})
+    void aNodeThatIsDownRefusesMarksButItsManagementPortIgnoresThem(WebApplicationType type)
+            throws Exception {
+        try (var front =
+                start(
+                        type,
+                        "front",
+                        Leaf.class,
+                        "management.server.port=0",
+                        // Tomcat and Netty both offer a reactive management server.
+                        "spring.main.allow-bean-definition-overriding=true",
+                        "gossip.discovery.registration.enabled=false",
+                        "spring.cloud.loadbalancer.enabled=false")) {
+            String management = front.getEnvironment().getRequiredProperty("local.management.port");
+            assertThat(get(management, "/actuator/gossip", "bad").statusCode()).isEqualTo(200);
+            assertThat(get(front, "/whoami", markOf("pr-42", "front")).statusCode()).isEqualTo(503);
+            assertThat(get(front, "/whoami", mark).body()).isEqualTo("front");
+
+            front.getBean(NodeLifecycle.class).stop();
+
+            assertThat(get(front, "/whoami", mark).statusCode()).isEqualTo(503);
+            assertThat(get(front, "/whoami").body()).isEqualTo("front");
+        }
+    }
+
+    @Test
+    void theCallsToALaneStayInTheCallGraphAfterARestart() throws Exception {
+        try (var caller = start(SERVLET, "restarted", Shop.class)) {
+            get(caller, "/way/restClient", mark);
+            caller.getBean(NodeLifecycle.class).stop();
+            caller.getBean(NodeLifecycle.class).start();
+
+            assertThat(get(caller, "/way/restClient", mark).body()).isEqualTo("stock@pr-42");
+
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(edges()).contains("restarted stock@pr-42"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lane=", "lanes=pr-1", "lanes[0]=pr-1", "lane-name=pr-1"})
+    void aPreviewThatHasLostItsLaneDoesNotStart(String property) {
+        assertThatThrownBy(
+                        () -> start(SERVLET, "stock", Leaf.class, "gossip.discovery." + property))
+                .hasStackTraceContaining("join the shared service");
     }
 
     @Test
@@ -396,12 +511,17 @@ class LanesTest {
                         "shared",
                         "127.0.0.1",
                         Integer.parseInt(Applications.port(stock)));
-        var node = withSpringRetry.getBean(NodeLifecycle.class).discovery();
+        var node = stock.getBean(NodeLifecycle.class).discovery();
         node.register(shared);
         try {
-            assertThat(get(withSpringRetry, "/call/random/whoami").body()).isEqualTo("stock");
-            assertThat(get(withSpringRetry, "/call/random/whoami", mark).statusCode())
-                    .isEqualTo(503);
+            await().atMost(LIMIT)
+                    .until(
+                            () -> get(withSpringRetry, "/call/random/whoami").body(),
+                            "stock"::equals);
+            for (String it : List.of(mark, markOf("absent", "random"))) {
+                assertThat(get(withSpringRetry, "/call/random/whoami", it).body())
+                        .contains("a load balancer of its own");
+            }
         } finally {
             node.deregister(shared);
             await().atMost(LIMIT)
@@ -484,25 +604,27 @@ class LanesTest {
         }
     }
 
-    private String markOf(String lane) {
-        return markOf(lane, KEY, stock.getBean(NodeLifecycle.class).cluster());
+    private String markOf(String lane, String... services) {
+        return sign(KEY, stock.getBean(NodeLifecycle.class).cluster(), lane, services);
     }
 
-    private static String markOf(String lane, String key, String cluster) {
+    private static String sign(String key, String cluster, String lane, String... services) {
         return new LaneMarks(KeyRing.parse(List.of(key), cluster), false)
-                .create(lane)
-                .orElseThrow();
+                .create(lane, List.of(services))
+                .orElseThrow()
+                .header();
     }
 
-    private static HttpResponse<String> get(
+    static HttpResponse<String> get(
             ConfigurableApplicationContext application, String path, String... marks)
             throws Exception {
+        return get(Applications.port(application), path, marks);
+    }
+
+    private static HttpResponse<String> get(String port, String path, String... marks)
+            throws Exception {
         var request =
-                HttpRequest.newBuilder(
-                                URI.create(
-                                        "http://127.0.0.1:"
-                                                + Applications.port(application)
-                                                + path))
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                         .timeout(LIMIT);
         Stream.of(marks).forEach(it -> request.header("Gossip-Lane", it));
         return CLIENT.send(request.build(), BodyHandlers.ofString());

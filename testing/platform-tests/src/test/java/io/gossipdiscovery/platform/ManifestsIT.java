@@ -1,7 +1,5 @@
 package io.gossipdiscovery.platform;
 
-import static io.gossipdiscovery.platform.Waiting.await;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
@@ -30,31 +28,6 @@ class ManifestsIT {
         traffic.awaitServedBy(orders);
 
         traffic.stopAndAssertNoneFailed();
-    }
-
-    @Test
-    @Tag("release")
-    void neitherGossipNorTheServiceSendsUnmarkedCallsToALane(Shop shop) {
-        Traffic traffic = shop.callOrders();
-        Namespace namespace = shop.namespace();
-        String storefront = shop.awaitStorefront();
-
-        namespace.apply("lane.yaml");
-        try {
-            namespace.awaitReady("app=orders-pr-42", 1);
-            await("the lane")
-                    .until(
-                            () ->
-                                    namespace
-                                            .get(storefront, "/actuator/gossip")
-                                            .contains("\"lane\":\"pr-42\""));
-            traffic.continueFor(3);
-
-            assertThat(traffic.stopAndAssertNoneFailed().answered().instances())
-                    .isSubsetOf(shop.awaitOrders());
-        } finally {
-            namespace.kubectl("delete", "deployment", "orders-pr-42");
-        }
     }
 
     /** A misspelled setting causes only a warning, so no other test would notice it. */

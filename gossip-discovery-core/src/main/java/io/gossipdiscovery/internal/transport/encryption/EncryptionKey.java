@@ -124,9 +124,9 @@ public final class EncryptionKey {
         return 1 + (derive(secret, "mark")[0] & 0xff) % 255;
     }
 
-    /** Returns the signature of a lane's name. A read-only key yields one that no node accepts. */
-    byte[] signLane(String lane) {
-        return derive(derive(clusterKey.getEncoded(), "lanes"), lane);
+    /** Returns the signature of a lane's mark. A read-only key yields one that no node accepts. */
+    byte[] signMark(String text) {
+        return derive(derive(clusterKey.getEncoded(), "lanes"), text);
     }
 
     private static byte[] derive(byte[] secret, String purpose) {

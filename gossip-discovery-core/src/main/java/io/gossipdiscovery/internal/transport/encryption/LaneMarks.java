@@ -2,55 +2,68 @@ package io.gossipdiscovery.internal.transport.encryption;
 
 import io.gossipdiscovery.model.ServiceLane;
 
-import org.jspecify.annotations.Nullable;
-
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Creates and verifies the <em>mark</em> of a lane: its name, a dot, and an HMAC of the name. A
- * mark is a credential, so it belongs in no log.
+ * Creates and verifies a {@link LaneMark}. Its signature is an HMAC of the lane and the services.
  *
- * @param isLoopback whether only this machine reaches the node. Without a key, the name alone is
- *     then a valid mark
+ * @param isLoopback whether only this machine reaches the node. Without a key, a mark then has no
+ *     signature, and may consist of the lane alone
  */
 public record LaneMarks(KeyRing keys, boolean isLoopback) {
+    private static final Pattern SERVICE = Pattern.compile("[\\w.-]+");
 
-    public static final String HEADER = "Gossip-Lane";
+    /** Returns whether a mark can name a service. That is so for all that a URL can name. */
+    public static boolean canName(String service) {
+        return SERVICE.matcher(service).matches();
+    }
 
     /** Returns the mark under the first key, or empty if these keys cannot create one. */
-    public Optional<String> create(String lane) {
-        return accepted(lane).findFirst();
+    public Optional<LaneMark> create(String lane, Collection<String> services) {
+        String names =
+                services.stream()
+                        .map(it -> it.toLowerCase(Locale.ROOT))
+                        .distinct()
+                        .sorted()
+                        .collect(Collectors.joining("+"));
+        String text = lane + ":" + names;
+        return (isUnsigned() ? Optional.of(text) : signed(text).findFirst()).map(LaneMark::parse);
     }
 
-    /** Returns the lane that a mark selects, or null unless it is valid under one of the keys. */
-    public @Nullable String verify(String mark) {
-        int dot = mark.indexOf('.');
-        String lane = dot < 0 ? mark : mark.substring(0, dot);
-        boolean isValid =
-                ServiceLane.isName(lane)
-                        && accepted(lane)
-                                .anyMatch(it -> MessageDigest.isEqual(bytes(it), bytes(mark)));
-        return isValid ? lane : null;
-    }
-
-    private Stream<String> accepted(String lane) {
-        if (isLoopback && keys.keys().equals(List.of(EncryptionKey.PLAIN))) {
-            return Stream.of(lane);
+    /** Returns the mark in a header, or empty unless it is valid under one of the keys. */
+    public Optional<LaneMark> verify(String header) {
+        LaneMark mark = LaneMark.parse(header);
+        if (!ServiceLane.isName(mark.lane())
+                || !mark.services().stream().allMatch(LaneMarks::canName)) {
+            return Optional.empty();
         }
+        int end = header.indexOf(':', mark.lane().length() + 1);
+        boolean isValid =
+                end < 0
+                        ? isUnsigned()
+                        : signed(header.substring(0, end))
+                                .anyMatch(it -> MessageDigest.isEqual(bytes(it), bytes(header)));
+        return isValid ? Optional.of(mark) : Optional.empty();
+    }
+
+    private boolean isUnsigned() {
+        return isLoopback && keys.keys().equals(List.of(EncryptionKey.PLAIN));
+    }
+
+    private Stream<String> signed(String text) {
+        Base64.Encoder encoder = Base64.getUrlEncoder().withoutPadding();
         return keys.keys().stream()
                 .filter(it -> it != EncryptionKey.PLAIN && !it.isReadOnly())
-                .map(
-                        it ->
-                                lane
-                                        + "."
-                                        + Base64.getUrlEncoder()
-                                                .withoutPadding()
-                                                .encodeToString(it.signLane(lane)));
+                .map(it -> text + ":" + encoder.encodeToString(it.signMark(text)));
     }
 
     private static byte[] bytes(String text) {

@@ -1,34 +1,24 @@
 package io.gossipdiscovery.spring.internal.lane;
 
-import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
+import io.gossipdiscovery.internal.transport.encryption.LaneMark;
 import io.micrometer.observation.NullObservation;
 import io.micrometer.observation.Observation;
-import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.ObservationView;
-import io.micrometer.observation.transport.ReceiverContext;
-
-import jakarta.servlet.http.HttpServletRequest;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpMessage;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
 import reactor.util.context.ContextView;
 
-import java.util.Collection;
-import java.util.Collections;
-import java.util.Enumeration;
+import java.util.function.Supplier;
 
 /**
  * The headers of an incoming request that decide where the calls made for it go. They are carried
  * by the request's {@link Observation}, so they reach every thread to which the application
  * propagates it. Observations can be switched off, so the request itself is a second source.
- *
- * <p>This is no record, because its {@code toString} would put the mark into logs.
  */
 public final class IncomingHeaders {
 
@@ -48,23 +38,19 @@ public final class IncomingHeaders {
     /** All registries share the current scope of a thread, so any of them can read it. */
     private static final ObservationRegistry SCOPES = ObservationRegistry.create();
 
-    /** The mark of a lane, which has not been verified. */
-    final @Nullable String mark;
+    /** Takes precedence on a thread that works for a request without having its observation. */
+    private static final ThreadLocal<@Nullable IncomingHeaders> LENT = new ThreadLocal<>();
+
+    static final String ATTRIBUTE = IncomingHeaders.class.getName();
+
+    /** The mark of a lane, which has been verified. */
+    final @Nullable LaneMark mark;
 
     private final @Nullable String failover;
 
-    private IncomingHeaders(@Nullable String mark, @Nullable String failover) {
+    IncomingHeaders(@Nullable LaneMark mark, @Nullable String failover) {
         this.mark = mark;
         this.failover = failover;
-    }
-
-    public static IncomingHeaders of(HttpHeaders headers) {
-        return new IncomingHeaders(only(headers.get(LaneMarks.HEADER)), headers.getFirst(FAILOVER));
-    }
-
-    /** Returns the value of a header, or null if it is missing or repeated. */
-    static @Nullable String only(@Nullable Collection<String> values) {
-        return values != null && values.size() == 1 ? values.iterator().next() : null;
     }
 
     /** Returns the headers of the request that a reactive pipeline serves. */
@@ -76,6 +62,10 @@ public final class IncomingHeaders {
 
     /** Returns the headers of the request that this thread serves. */
     public static IncomingHeaders current() {
+        IncomingHeaders lent = LENT.get();
+        if (lent != null) {
+            return lent;
+        }
         // A client without a registry hides the current observation behind an empty one, so the
         // enclosing scopes count too.
         for (Observation.Scope scope = SCOPES.getCurrentObservationScope();
@@ -96,6 +86,17 @@ public final class IncomingHeaders {
         return HAS_SERVLETS ? Servlets.current() : NONE;
     }
 
+    /** Does some work on this thread, with these headers as the {@link #current()} ones. */
+    <T> T during(Supplier<T> work) {
+        IncomingHeaders before = LENT.get();
+        LENT.set(this);
+        try {
+            return work.get();
+        } finally {
+            LENT.set(before);
+        }
+    }
+
     /**
      * Returns whether the request is a call to this service that has failed over from another site.
      */
@@ -103,45 +104,19 @@ public final class IncomingHeaders {
         return service.equalsIgnoreCase(failover);
     }
 
-    /** Copies the headers of each incoming HTTP request into its observation. */
-    public static final class Handler implements ObservationHandler<ReceiverContext<?>> {
-        @Override
-        public boolean supportsContext(Observation.Context context) {
-            return context instanceof ReceiverContext;
-        }
-
-        @Override
-        public void onStart(ReceiverContext<?> context) {
-            Object request = context.getCarrier();
-            context.put(
-                    IncomingHeaders.class,
-                    request instanceof HttpMessage reactive
-                            ? of(reactive.getHeaders())
-                            : HAS_SERVLETS ? Servlets.of(request) : NONE);
-        }
-    }
-
     /** Isolates the servlet API, so that it is loaded only if it is on the class path. */
     private static final class Servlets {
         static IncomingHeaders current() {
             try {
                 return RequestContextHolder.getRequestAttributes()
-                                instanceof ServletRequestAttributes it
-                        ? of(it.getRequest())
+                                        instanceof ServletRequestAttributes it
+                                && it.getRequest().getAttribute(ATTRIBUTE)
+                                        instanceof IncomingHeaders found
+                        ? found
                         : NONE;
             } catch (IllegalStateException e) {
                 return NONE; // this thread has inherited a request that has already ended
             }
-        }
-
-        static IncomingHeaders of(@Nullable Object carrier) {
-            if (!(carrier instanceof HttpServletRequest request)) {
-                return NONE;
-            }
-            Enumeration<String> marks = request.getHeaders(LaneMarks.HEADER);
-            return new IncomingHeaders(
-                    marks == null ? null : only(Collections.list(marks)),
-                    request.getHeader(FAILOVER));
         }
     }
 }

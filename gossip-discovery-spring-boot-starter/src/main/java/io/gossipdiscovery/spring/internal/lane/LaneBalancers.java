@@ -8,7 +8,9 @@ import io.gossipdiscovery.internal.balancer.RecentCalls;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.transport.encryption.LaneMark;
 import io.gossipdiscovery.model.ServiceLane;
+import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
@@ -16,8 +18,6 @@ import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.http.HttpStatus;
-import org.springframework.web.server.ResponseStatusException;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -38,6 +38,9 @@ public final class LaneBalancers {
 
     private static final Logger log = BackgroundLog.getLogger(LaneBalancers.class);
 
+    private static final String UNKNOWN_LANE = "";
+    private static final String NO_INSTANCE = "the lane has no instance of that service";
+
     private final NodeLifecycle node;
     private final Router router;
     private final @Nullable String ownLane;
@@ -50,53 +53,66 @@ public final class LaneBalancers {
     }
 
     /**
-     * Picks an instance of the lane, or returns empty if the lane does not have the service.
+     * Picks an instance of the lane, or returns empty if a shared instance may answer.
      *
-     * @throws ResponseStatusException with the status 503 if the lane has no usable instance
+     * @throws LaneException if the call needs an instance of the lane, and none is usable
      */
-    public Optional<ServiceInstance> pick(String service, String lane, List<Target> tried) {
-        List<CatalogEntry> entries = node.awaitCatalog(service).inLane(service, lane);
-        return entries.isEmpty()
+    public Optional<ServiceInstance> pick(String service, LaneMark mark, List<Target> tried) {
+        Catalog catalog = node.awaitCatalog(service);
+        List<CatalogEntry> entries = catalog.inLane(service, mark.lane());
+        return entries.isEmpty() && !isNamed(service, mark, catalog)
                 ? Optional.empty()
-                : Optional.of(of(service, lane).pick(entries, tried));
+                : Optional.of(of(service, mark).pick(mark, entries, tried));
     }
 
-    /** Returns the balancer that learns from a marked call, or empty if the lane is unknown. */
-    public Optional<Balancer<ServiceInstance>> recorderOf(String service, String lane) {
-        return node.catalog().lanes().containsKey(lane)
-                ? Optional.of(of(service, lane).balancer)
-                : Optional.empty();
+    private static boolean isNamed(String service, LaneMark mark, Catalog catalog) {
+        ServiceName name = ServiceName.parse(service);
+        return mark.names(name.site().equals(catalog.home()) ? name.service() : service);
+    }
+
+    /** Returns the balancer that learns from a marked call, wherever that call goes. */
+    public Balancer<ServiceInstance> recorderOf(String service, LaneMark mark) {
+        return of(service, mark).balancer;
     }
 
     /**
      * Refuses a marked call that something else would send past the lane.
      *
-     * @throws ResponseStatusException with the status 503 if it would
+     * @throws LaneException if it would
      */
-    public void requireInLane(String service, String lane, ServiceInstance chosen) {
-        List<CatalogEntry> entries = node.catalog().inLane(service, lane);
-        if (!entries.isEmpty() && !Lanes.isAmong(chosen, entries)) {
-            throw of(service, lane)
+    public void requireInLane(String service, LaneMark mark, ServiceInstance chosen) {
+        Catalog catalog = node.catalog();
+        List<CatalogEntry> entries = catalog.inLane(service, mark.lane());
+        if ((!entries.isEmpty() || isNamed(service, mark, catalog))
+                && !Lanes.isAmong(chosen, entries)) {
+            throw of(service, mark)
                     .failure(
+                            mark,
                             "this application chooses its instances with a load balancer of its own, which does not know lanes");
         }
     }
 
-    private LaneBalancer of(String service, String lane) {
+    /** All lanes without instances share one balancer for each service, which bounds the memory. */
+    private LaneBalancer of(String service, LaneMark mark) {
+        Catalog catalog = node.catalog();
+        String lane = catalog.lanes().containsKey(mark.lane()) ? mark.lane() : UNKNOWN_LANE;
         ServiceLane key = new ServiceLane(service.toLowerCase(Locale.ROOT), lane);
         if (!balancers.containsKey(key)) {
-            node.runningNode()
-                    .ifPresent(
-                            running -> {
-                                dropEnded(running.catalog());
-                                running.diagnostics().setLaneCalls(() -> calls(running.catalog()));
-                            });
+            dropEnded(catalog);
         }
+        // A restart of the context brings a new node.
+        node.runningNode()
+                .ifPresent(it -> it.diagnostics().setLaneCalls(() -> calls(it.catalog())));
         return balancers.computeIfAbsent(key, LaneBalancer::new);
     }
 
     private void dropEnded(Catalog catalog) {
-        balancers.keySet().removeIf(it -> !catalog.lanes().containsKey(it.lane()));
+        balancers
+                .keySet()
+                .removeIf(
+                        it ->
+                                !it.lane().equals(UNKNOWN_LANE)
+                                        && !catalog.lanes().containsKey(it.lane()));
     }
 
     /** Returns the calls to instances of lanes, and this application's own if it is in a lane. */
@@ -124,14 +140,15 @@ public final class LaneBalancers {
 
         private final ServiceLane key;
         private List<CatalogEntry> entries = List.of();
-        private String reasons = "";
+        private String reasons = NO_INSTANCE;
         private String logged = "";
 
         LaneBalancer(ServiceLane key) {
             this.key = key;
         }
 
-        synchronized ServiceInstance pick(List<CatalogEntry> latest, List<Target> tried) {
+        synchronized ServiceInstance pick(
+                LaneMark mark, List<CatalogEntry> latest, List<Target> tried) {
             long now = System.nanoTime();
             if (latest != entries) {
                 Selection selection = router.selectInLane(latest);
@@ -139,43 +156,39 @@ public final class LaneBalancers {
                         selection.candidates(it -> GossipServiceInstance.of(key.service(), it)),
                         now);
                 reasons =
-                        selection.leftOut().entrySet().stream()
-                                .map(
-                                        it ->
-                                                it.getKey().instance().id()
-                                                        + ": "
-                                                        + it.getValue().text())
-                                .collect(
-                                        Collectors.joining(
-                                                "; ", "it has no usable instance (", ")"));
+                        latest.isEmpty()
+                                ? NO_INSTANCE
+                                : selection.leftOut().entrySet().stream()
+                                        .map(
+                                                it ->
+                                                        it.getKey().instance().id()
+                                                                + ": "
+                                                                + it.getValue().text())
+                                        .collect(
+                                                Collectors.joining(
+                                                        "; ", "it has no usable instance (", ")"));
                 entries = latest;
                 logged = "";
             }
-            return balancer.pick(tried, now).orElseThrow(() -> failure(reasons));
+            return balancer.pick(tried, now).orElseThrow(() -> failure(mark, reasons));
         }
 
-        /** Logs a reason once, because Spring Boot leaves it out of the response by default. */
-        synchronized RuntimeException failure(String reason) {
+        /** Logs a reason once, because a fallback of the application may hide it. */
+        synchronized RuntimeException failure(LaneMark mark, String reason) {
             balancer.foundNoInstance(System.nanoTime());
             String text =
                     "Calls to "
                             + key.service()
                             + " in the lane "
-                            + key.lane()
+                            + mark.lane()
                             + " fail, because "
-                            + reason;
+                            + reason
+                            + ".";
             if (!text.equals(logged)) {
                 logged = text;
                 log.warn("{}", text);
             }
-            return Web.unavailable(text);
-        }
-    }
-
-    /** Isolates spring-web, which an application that makes no HTTP calls may lack. */
-    private static final class Web {
-        static RuntimeException unavailable(String text) {
-            return new ResponseStatusException(HttpStatus.SERVICE_UNAVAILABLE, text);
+            return LaneException.unavailable(text);
         }
     }
 }

@@ -3,32 +3,49 @@ package io.gossipdiscovery.spring.internal.lane;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.transport.encryption.LaneMark;
+import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.ServiceProperties;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.util.StringUtils;
 
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Decides to which lane a call belongs, and whether its mark travels with it. Thread-safe. */
+/** Decides which marked requests may enter, and which mark a call has. Thread-safe. */
 public final class Lanes {
 
     private final NodeLifecycle node;
     private final ApplicationRouting routing;
+    private final GossipDiscoveryProperties properties;
+    private final String application;
     private final @Nullable String ownLane;
     private final LaneBalancers balancers;
 
-    public Lanes(NodeLifecycle node, ApplicationRouting routing) {
+    public Lanes(
+            NodeLifecycle node,
+            ApplicationRouting routing,
+            GossipDiscoveryProperties properties,
+            String application) {
         this.node = node;
         this.routing = routing;
+        this.properties = properties;
+        this.application = application;
         ownLane = node.config().labels().get(NodeMetadata.LANE);
         balancers = new LaneBalancers(node, routing.router(), ownLane);
     }
@@ -38,32 +55,76 @@ public final class Lanes {
     }
 
     /**
-     * Returns the lane of a call, or null if it has none. The first valid mark counts: that of the
-     * call itself, then that of the incoming request. Without one, it is this application's lane.
+     * Returns the mark of an incoming request. This is the only place that verifies a signature.
+     *
+     * @throws LaneException if this application must not answer the request
+     */
+    LaneMark admit(Collection<String> values) {
+        RunningNode running =
+                node.runningNode()
+                        .orElseThrow(
+                                () ->
+                                        LaneException.unavailable(
+                                                application
+                                                        + " is starting or stopping, and cannot check the header Gossip-Lane."));
+        LaneMark mark =
+                running.laneMarks()
+                        .verify(String.join(",", values))
+                        .orElseThrow(
+                                () ->
+                                        LaneException.badRequest(
+                                                "The header Gossip-Lane is not valid. Create it with the command gossip lane, and with the present key of the cluster."));
+        if (mark.services().isEmpty() && !running.catalog().lanes().containsKey(mark.lane())) {
+            throw LaneException.unavailable("The lane " + mark.lane() + " has no instance.");
+        }
+        Optional<String> named =
+                mark.lane().equals(ownLane)
+                        ? Optional.empty()
+                        : ownServices(running).filter(mark::names).findFirst();
+        if (named.isPresent()) {
+            throw LaneException.unavailable(
+                    "This request is for %s in the lane %s, but has reached an instance outside that lane. An ingress and a Service do not know lanes. Open the preview by its own link instead: see \"Share a link\" in the guide \"Preview a change\" (docs/guide/lanes.md)."
+                            .formatted(named.get(), mark.lane()));
+        }
+        return mark;
+    }
+
+    /** The application answers requests before it has registered, and after it has deregistered. */
+    private Stream<String> ownServices(RunningNode running) {
+        return Stream.of(
+                        Stream.of(
+                                StringUtils.hasText(properties.serviceName())
+                                        ? properties.serviceName()
+                                        : application),
+                        properties.services().stream().map(ServiceProperties::name),
+                        running.registered().stream().map(Instance::service))
+                .flatMap(names -> names)
+                .filter(it -> it != null && LaneMarks.canName(it));
+    }
+
+    /**
+     * Returns the mark of a call: its own, that of the incoming request, or else that of this
+     * application's lane. The receiver verifies a mark that the application has put on the call.
      *
      * @param onCall the values of the header on the outgoing request
      */
-    public @Nullable String laneOf(@Nullable Collection<String> onCall, IncomingHeaders incoming) {
-        String lane = verify(IncomingHeaders.only(onCall));
-        if (lane == null) {
-            lane = verify(incoming.mark);
+    public @Nullable LaneMark markOf(
+            @Nullable Collection<String> onCall, IncomingHeaders incoming) {
+        if (onCall != null) {
+            return LaneMark.parse(String.join(",", onCall));
         }
-        return lane == null ? ownLane : lane;
-    }
-
-    private @Nullable String verify(@Nullable String mark) {
-        return mark == null
-                ? null
-                : node.runningNode()
-                        .map(it -> it.diagnostics().laneMarks().verify(mark))
-                        .orElse(null);
-    }
-
-    /** Returns the mark of a lane, or null if the node has stopped or has no key. */
-    public @Nullable String markOf(String lane) {
-        return node.runningNode()
-                .flatMap(it -> it.diagnostics().laneMarks().create(lane))
-                .orElse(null);
+        if (incoming.mark != null || ownLane == null) {
+            return incoming.mark;
+        }
+        RunningNode running = node.discovery();
+        List<String> services =
+                Stream.concat(ownServices(running), properties.laneServices().stream()).toList();
+        return running.laneMarks()
+                .create(ownLane, services)
+                .orElseThrow(
+                        () ->
+                                LaneException.unavailable(
+                                        "The lane " + ownLane + " has no key to sign its mark."));
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
+import io.gossipdiscovery.internal.transport.encryption.LaneMark;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
 import io.gossipdiscovery.spring.internal.lane.Lanes;
@@ -33,8 +33,8 @@ import java.util.Objects;
  *   <li>{@code Gossip-Failover} prevents calls from looping between sites. A call to another site
  *       carries the service name in it. While an application handles such a request, its own calls
  *       to that service do not fail over.
- *   <li>{@code Gossip-Lane} carries the mark of a lane. It is removed unless it is valid and the
- *       instance may see it.
+ *   <li>{@code Gossip-Lane} carries the mark of a lane. It is removed unless the instance may see
+ *       it.
  * </ul>
  */
 public final class CallHeaders {
@@ -52,11 +52,11 @@ public final class CallHeaders {
                 && service.equalsIgnoreCase(headers.getFirst(IncomingHeaders.FAILOVER));
     }
 
-    /** Returns the lane of a call. A gateway's own filters may have removed the incoming mark. */
-    static @Nullable String laneOf(Lanes lanes, Request<?> request, IncomingHeaders incoming) {
+    /** Returns the mark of a call. A gateway's own filters may have removed the incoming mark. */
+    static @Nullable LaneMark markOf(Lanes lanes, Request<?> request, IncomingHeaders incoming) {
         HttpHeaders headers = headersOf(request);
-        return lanes.laneOf(
-                headers == null ? null : headers.get(LaneMarks.HEADER),
+        return lanes.markOf(
+                headers == null ? null : headers.get(LaneMark.HEADER),
                 GatewayAttempts.isGateway(request) ? IncomingHeaders.NONE : incoming);
     }
 
@@ -75,17 +75,17 @@ public final class CallHeaders {
             @Nullable ServiceInstance instance,
             @Nullable Collection<String> marks,
             IncomingHeaders incoming) {
-        String lane = lanes.laneOf(marks, incoming);
+        LaneMark mark = lanes.markOf(marks, incoming);
         boolean isRemote = instance != null && ServiceInstances.isRemote(instance);
-        if (lane == null && marks == null && !isRemote) {
+        if (mark == null && !isRemote) {
             return Map.of();
         }
         Map<String, List<String>> changes = new HashMap<>();
-        String mark =
-                lane != null && instance != null && lanes.mayReceiveMark(instance, lane)
-                        ? lanes.markOf(lane)
-                        : null;
-        changes.put(LaneMarks.HEADER, mark == null ? List.of() : List.of(mark));
+        changes.put(
+                LaneMark.HEADER,
+                mark != null && instance != null && lanes.mayReceiveMark(instance, mark.lane())
+                        ? List.of(mark.header())
+                        : List.of());
         if (isRemote) {
             changes.put(
                     IncomingHeaders.FAILOVER,
@@ -119,7 +119,7 @@ public final class CallHeaders {
     private HttpHeaders changed(
             HttpHeaders headers, @Nullable ServiceInstance instance, IncomingHeaders incoming) {
         Map<String, List<String>> changes =
-                changes(instance, headers.get(LaneMarks.HEADER), incoming);
+                changes(instance, headers.get(LaneMark.HEADER), incoming);
         if (changes.isEmpty()) {
             return headers;
         }
@@ -171,15 +171,14 @@ public final class CallHeaders {
          * and a retry may run them on another thread.
          */
         ClientRequest withMark(ClientRequest request, ContextView context) {
-            String lane =
-                    writer.lanes.laneOf(
-                            request.headers().get(LaneMarks.HEADER),
+            LaneMark mark =
+                    writer.lanes.markOf(
+                            request.headers().get(LaneMark.HEADER),
                             IncomingHeaders.current(context));
-            String mark = lane == null ? null : writer.lanes.markOf(lane);
             return mark == null
                     ? request
                     : ClientRequest.from(request)
-                            .headers(it -> it.set(LaneMarks.HEADER, mark))
+                            .headers(it -> it.set(LaneMark.HEADER, mark.header()))
                             .build();
         }
 

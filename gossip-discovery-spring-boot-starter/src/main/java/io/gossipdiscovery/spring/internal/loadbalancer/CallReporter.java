@@ -5,6 +5,7 @@ import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.transport.encryption.LaneMark;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
 import io.gossipdiscovery.spring.internal.lane.Lanes;
@@ -72,19 +73,17 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     }
 
     /**
-     * Returns the balancer that learns from a call. A lane's calls say nothing about the shared
+     * Returns the balancer that learns from a call. A marked call says nothing about the shared
      * service.
      */
-    private Balancer<ServiceInstance> balancerOf(@Nullable String lane) {
-        return lane == null
-                ? balancer
-                : lanes.balancers().recorderOf(service.service(), lane).orElse(balancer);
+    private Balancer<ServiceInstance> balancerOf(@Nullable LaneMark mark) {
+        return mark == null ? balancer : lanes.balancers().recorderOf(service.service(), mark);
     }
 
-    private @Nullable String laneOf(@Nullable Request<?> request) {
+    private @Nullable LaneMark markOf(@Nullable Request<?> request) {
         return request == null
                 ? null
-                : CallHeaders.laneOf(lanes, request, IncomingHeaders.current());
+                : CallHeaders.markOf(lanes, request, IncomingHeaders.current());
     }
 
     @Override
@@ -105,9 +104,9 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         if (instance == null) {
             return;
         }
-        String lane = laneOf(request);
-        if (lane != null && !trustsChoices) {
-            lanes.balancers().requireInLane(service.service(), lane, instance);
+        LaneMark mark = markOf(request);
+        if (mark != null && !trustsChoices) {
+            lanes.balancers().requireInLane(service.service(), mark, instance);
         }
         if (service.isFallback(instance)) {
             service.fallbackCalls.increment();
@@ -121,9 +120,9 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
             // Do not track a WebSocket as a call: it lasts until the user disconnects, and the
             // gateway does not report whether it could connect. Open a test connection to the
             // instance instead.
-            balancerOf(lane).requestCheck(instance, now);
+            balancerOf(mark).requestCheck(instance, now);
         } else {
-            running.put(request, balancerOf(lane).start(instance, now));
+            running.put(request, balancerOf(mark).start(instance, now));
         }
         log.update();
     }
@@ -135,7 +134,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         Response<ServiceInstance> chosen = completion.getLoadBalancerResponse();
         if (completion.status() == CompletionContext.Status.DISCARD
                 && (chosen == null || chosen.getServer() == null)
-                && balancerOf(laneOf(request)) == balancer) {
+                && markOf(request) == null) {
             balancer.foundNoInstance(System.nanoTime());
             service.answeredBy(null);
             log.update();

@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.CandidateSubset;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.transport.encryption.LaneMark;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
 import io.gossipdiscovery.spring.internal.lane.Lanes;
@@ -105,8 +106,8 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
                         context -> {
                             IncomingHeaders incoming = IncomingHeaders.current(context);
                             Attempt attempt = attempt(request, resent, context, incoming);
-                            String lane = CallHeaders.laneOf(lanes, request, incoming);
-                            return lane == null ? choose(attempt) : chooseInLane(attempt, lane);
+                            LaneMark mark = CallHeaders.markOf(lanes, request, incoming);
+                            return mark == null ? choose(attempt) : chooseInLane(attempt, mark);
                         })
                 .flux();
     }
@@ -115,7 +116,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
      * Asks the lane again after a shared instance has been chosen. On an event loop, only that
      * choice waits for a starting node to learn the cluster.
      */
-    private Mono<List<ServiceInstance>> chooseInLane(Attempt attempt, String lane) {
+    private Mono<List<ServiceInstance>> chooseInLane(Attempt attempt, LaneMark mark) {
         Mono<List<ServiceInstance>> inLane =
                 Mono.defer(
                                 () ->
@@ -123,7 +124,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
                                                 lanes.balancers()
                                                         .pick(
                                                                 service.service(),
-                                                                lane,
+                                                                mark,
                                                                 attempt.tried)))
                         .map(List::of);
         return inLane.switchIfEmpty(

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.internal.balancer.Outcome;
-import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
 
 import org.springframework.core.Ordered;
 import org.springframework.web.server.ServerWebExchange;
@@ -31,21 +30,18 @@ public final class IncomingRequest {
     }
 
     /**
-     * Puts an {@link IncomingRequest} and the {@link IncomingHeaders} into the Reactor context of
-     * each request, and records whether the client disconnects. The server signals a disconnect by
-     * cancelling the request. This filter runs first, so that it cannot mistake a cancellation by
-     * another filter for a disconnect.
+     * Puts an {@link IncomingRequest} into the Reactor context of each request, and records whether
+     * the client disconnects. The server signals a disconnect by cancelling the request. This
+     * filter runs first, so that it cannot mistake a cancellation by another filter for a
+     * disconnect.
      */
     public static final class Filter implements WebFilter, Ordered {
         @Override
         public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
             IncomingRequest request = new IncomingRequest();
-            IncomingHeaders headers = IncomingHeaders.of(exchange.getRequest().getHeaders());
+
             return chain.filter(exchange)
-                    .contextWrite(
-                            context ->
-                                    context.put(IncomingRequest.class, request)
-                                            .put(IncomingHeaders.class, headers))
+                    .contextWrite(context -> context.put(IncomingRequest.class, request))
                     .doOnCancel(() -> request.hasHungUp = true);
         }
 

@@ -19,6 +19,7 @@ import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.check
 import io.gossipdiscovery.internal.config.InvalidSettingException;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.Setting;
+import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
 import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.NodeMetadata;
@@ -38,6 +39,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Builds the configuration of the node from the application's properties, and checks them. */
@@ -203,17 +205,36 @@ public final class ConfigMapping {
         Map<String, String> labels = new TreeMap<>();
         label(labels, NodeMetadata.REGION, properties.region());
         label(labels, NodeMetadata.ZONE, properties.zone());
-        String lane = properties.lane();
-        if (StringUtils.hasText(lane)) {
-            if (!ServiceLane.isName(lane)) {
-                throw new InvalidGossipPropertyException(
-                        PREFIX + ".lane",
-                        "is '" + lane + "', which is not the name of a lane",
-                        ServiceLane.NAME_RULE);
-            }
-            labels.put(NodeMetadata.LANE, lane);
-        }
+        lane(properties).ifPresent(it -> labels.put(NodeMetadata.LANE, it));
         return labels;
+    }
+
+    /** A preview without its lane would join the shared service, so a lost name is an error. */
+    private static Optional<String> lane(GossipDiscoveryProperties properties) {
+        String lane = properties.lane();
+        if (lane == null && properties.laneServices().isEmpty()) {
+            return Optional.empty();
+        }
+        if (!StringUtils.hasText(lane)) {
+            throw new InvalidGossipPropertyException(
+                    PREFIX + ".lane",
+                    (lane == null ? "is missing although lane-services is set" : "is empty")
+                            + ", so this preview would join the shared service and get everybody's calls",
+                    "Set it to the name of a lane, such as pr-42. For a shared instance, remove the property.");
+        }
+        if (!ServiceLane.isName(lane)) {
+            throw new InvalidGossipPropertyException(
+                    PREFIX + ".lane",
+                    "is '" + lane + "', which is not the name of a lane",
+                    ServiceLane.NAME_RULE);
+        }
+        if (!properties.laneServices().stream().allMatch(LaneMarks::canName)) {
+            throw new InvalidGossipPropertyException(
+                    PREFIX + ".lane-services",
+                    "is " + properties.laneServices() + ", which is not a list of service names",
+                    "Separate the names by commas, as in orders,stock.");
+        }
+        return Optional.of(lane);
     }
 
     /** Validates the region or zone property and adds it to the node's labels, unless blank. */

@@ -13,6 +13,7 @@ import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.spi.FileProperty;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -48,7 +49,9 @@ final class SecurityMapping {
                         () -> new KeySource(config).read());
         String lane = config.labels().get(NodeMetadata.LANE);
         if (lane != null
-                && new LaneMarks(keys, config.bind().isLoopback()).create(lane).isEmpty()) {
+                && new LaneMarks(keys, config.bind().isLoopback())
+                        .create(lane, List.of())
+                        .isEmpty()) {
             throw new InvalidGossipPropertyException(
                     PREFIX + ".lane",
                     "is set, but beyond loopback, lanes need a key that signs their marks",

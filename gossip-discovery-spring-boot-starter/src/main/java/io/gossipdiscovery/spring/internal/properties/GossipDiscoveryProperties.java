@@ -35,6 +35,8 @@ import java.util.Map;
  * @param zone Availability zone in which this application runs. Callers see it as metadata 'zone'.
  * @param lane Lane in which this application runs, such as 'pr-42'. It then gets only the requests
  *     that are marked for that lane. Lanes are a preview.
+ * @param laneServices Further services under test in this application's lane. Its calls, and those
+ *     that they cause, fail instead of reaching a shared instance of these services.
  * @param serviceName Name under which callers find this application. Default is
  *     spring.application.name.
  * @param instanceId Id of this instance, unique in the cluster. Default is the service name and 8
@@ -67,6 +69,7 @@ public record GossipDiscoveryProperties(
         @Nullable String region,
         @Nullable String zone,
         @Nullable String lane,
+        @DefaultValue List<String> laneServices,
         @Nullable String serviceName,
         @Nullable String instanceId,
         @DefaultValue Map<String, String> metadata,
@@ -108,6 +111,7 @@ public record GossipDiscoveryProperties(
                 null,
                 null,
                 null,
+                List.of(),
                 null,
                 null,
                 Map.of(),

@@ -127,6 +127,13 @@ record UnboundProperty(String name, String source) {
                 : name.toString();
     }
 
+    /**
+     * Returns whether the name suggests that the property is meant to put a preview in its lane.
+     */
+    boolean looksLikeLane() {
+        return name.matches("(?is)gossip.discovery.lane.*");
+    }
+
     /** Returns whether the name suggests that the property is meant to protect something. */
     boolean looksLikeSecurity() {
         return SECURITY_WORD.matcher(name).find();

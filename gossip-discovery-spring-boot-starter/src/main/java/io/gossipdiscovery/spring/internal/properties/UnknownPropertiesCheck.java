@@ -25,9 +25,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Fails the startup if a security property would have no effect. Other unknown properties cause
- * only a warning, because applications with different versions of this library often share their
- * configuration.
+ * Fails the startup if a property of security or of lanes would have no effect. Other unknown
+ * properties cause only a warning, because applications with different versions of this library
+ * often share their configuration.
  *
  * <p>Spring runs this check before it creates the application's beans, even with lazy
  * initialization. If a bean needs the node earlier, the check runs then.
@@ -72,6 +72,13 @@ public final class UnknownPropertiesCheck implements BeanFactoryInitializer<List
         requireKeysWithoutGap();
         List<UnboundProperty> unbound = UnboundProperty.findIn(context.getEnvironment());
         for (UnboundProperty it : unbound) {
+            if (it.looksLikeLane()) {
+                throw new InvalidGossipPropertyException(
+                        it.name(),
+                        "is not a property. If this application is a preview, it could join the shared service and get everybody's calls",
+                        "In \"%s\", use %s.lane for the name of the lane, and %2$s.lane-services for the services under test."
+                                .formatted(it.source(), PREFIX));
+            }
             if (!it.looksLikeSecurity() && reported.add(it.name())) {
                 log.warn(
                         "{} is ignored, because this version has no such property. It is set in \"{}\".",

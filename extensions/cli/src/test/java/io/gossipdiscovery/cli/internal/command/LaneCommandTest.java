@@ -2,16 +2,17 @@ package io.gossipdiscovery.cli.internal.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
+import io.gossipdiscovery.internal.transport.encryption.LaneMark;
 import io.gossipdiscovery.model.ProblemKind;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import java.util.Optional;
+import java.util.Set;
 
 class LaneCommandTest {
 
@@ -29,26 +30,36 @@ class LaneCommandTest {
 
     @Test
     void onlyTheKeyOfTheClusterYieldsTheHeader() {
-        Result result = cluster.run("lane", "pr-42");
+        Result result = cluster.run("lane", "pr-42", "orders");
         assertThat(result.code()).isZero();
         assertThat(result.out()).startsWith("Gossip-Lane: ");
-        assertThat(shared.diagnostics().laneMarks().verify(result.out().strip().split(" ")[1]))
-                .isEqualTo("pr-42");
+        assertThat(
+                        shared.laneMarks()
+                                .verify(result.out().strip().split(" ")[1])
+                                .map(LaneMark::services))
+                .contains(Set.of("orders"));
 
-        Result readOnly = cluster.runWithKey(EncryptionKey.readOnlyText(KEY), "lane", "pr-42");
+        Result readOnly =
+                cluster.runWithKey(EncryptionKey.readOnlyText(KEY), "lane", "pr-42", "orders");
         assertThat(readOnly.code()).isEqualTo(2);
         assertThat(readOnly.out()).isEmpty();
-        assertThat(cluster.runWithKey(EncryptionKey.generate(), "lane", "pr-42").code())
+        assertThat(cluster.runWithKey(EncryptionKey.generate(), "lane", "pr-42", "orders").code())
                 .isEqualTo(3);
-        assertThat(cluster.run("lane", "PR 42").code()).isEqualTo(2);
+        assertThat(cluster.run("lane", "PR 42", "orders").code()).isEqualTo(2);
+        assertThat(cluster.run("lane", "pr-42").code()).isEqualTo(2);
+        assertThat(cluster.run("lane", "pr-42", "orders,stock").code()).isEqualTo(2);
     }
 
     @Test
-    void aMisspelledLaneIsReported() {
-        Result result = cluster.run("lane", "pr-24");
+    void aMisspelledLaneOrServiceIsReported() {
+        Result lane = cluster.run("lane", "pr-24", "orders");
+        Result service = cluster.run("lane", "pr-42", "orders", "stok");
 
-        assertThat(result.code()).isOne();
-        assertThat(result.err()).contains("The lane pr-24 has no instance");
+        assertThat(lane.code()).isOne();
+        assertThat(lane.err())
+                .contains("The lane pr-24 has no instance of orders", "Did you mean pr-42?");
+        assertThat(service.code()).isOne();
+        assertThat(service.err()).contains("has no instance of stok", "It has orders.");
     }
 
     @Test
@@ -77,20 +88,17 @@ class LaneCommandTest {
     }
 
     @Test
-    void aCrashedLaneIsListedButChangesNoExitCode() {
+    void aLaneIsListedAndItsCrashChangesNoExitCode() {
         assertThat(cluster.run("services").out())
                 .containsPattern("orders@pr-42 .* only by marked requests");
         assertThat(cluster.run("members").out()).contains("orders-2@pr-42");
 
         inLane.close();
-        TestCluster.await(
-                () ->
-                        shared.catalog().inLane("orders", "pr-42").get(0).state()
-                                == InstanceState.UNREACHABLE);
+        TestCluster.await(() -> shared.catalog().lanes().isEmpty());
 
         for (Result it :
                 new Result[] {cluster.run("services"), cluster.run("services", "orders")}) {
-            assertThat(it.out()).containsPattern("orders@pr-42 .* unreachable");
+            assertThat(it.out()).doesNotContain("pr-42");
             assertThat(it.code()).isZero();
         }
         assertThat(cluster.run("wait", "orders", "--lane", "pr-42", "--timeout", "0").code())
