@@ -3,7 +3,7 @@ apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: link
-  labels: {preview-link: "true"}
+  labels: {lane: pr-42}
 spec:
   rules:
     - host: pr-42.staging.example.com
@@ -18,8 +18,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: link
-  labels: {preview-link: "true"}
+  labels: {lane: pr-42}
 spec:
-  selector: {app: storefront-pr-42}
+  selector: {lane: pr-42, preview-of: storefront}
   ports:
     - {name: http, port: 80, targetPort: 8080}

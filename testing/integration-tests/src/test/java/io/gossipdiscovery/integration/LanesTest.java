@@ -42,6 +42,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestTemplate;
 
 import reactor.core.publisher.Hooks;
@@ -188,6 +189,19 @@ class LanesTest {
     }
 
     @Test
+    void aHeaderThatIsCopiedFromAnUnmarkedRequestIsNoMark() {
+        RestClient client = shop.getBean(RestClient.Builder.class).build();
+
+        for (String missing : new String[] {null, ""}) {
+            var call =
+                    client.get()
+                            .uri("http://stock/mark")
+                            .headers(it -> it.add("Gossip-Lane", missing));
+            assertThat(call.retrieve().body(String.class)).isEqualTo("none");
+        }
+    }
+
+    @Test
     void anExecutorThatPropagatesNothingLosesTheMark() throws Exception {
         assertThat(get(shop, "/way/ownExecutor", mark).body()).isEqualTo("stock");
     }
@@ -307,6 +321,8 @@ class LanesTest {
                             inLane.getBean(RestTemplate.class)
                                     .getForObject("http://stock/mark", String.class))
                     .isEqualTo(own);
+            assertThat(get(inLane, "/chain/mark", markOf("pr-7", "tax")).body())
+                    .isEqualTo("orders@pr-7 " + markOf("pr-7", "orders", "billing", "tax"));
             assertThat(get(inLane, "/chain/whoami", mark).body())
                     .isEqualTo("orders@pr-7 stock@pr-42");
             assertThat(get(gateways.get(0), "/chain/whoami", markOf("pr-7", "billing")).body())

@@ -58,7 +58,7 @@ class PreviewGuideIT {
             run(shop, "apply");
             await("the link")
                     .until(() -> openAfter(assertApart, team), it -> it.startsWith("stock-pr-42-"));
-            String preview = team.awaitReady("app=stock-pr-42", 1).get(0);
+            String preview = team.awaitReady("preview-of=stock", 1).get(0);
             for (String service : List.of("storefront", "stock")) {
                 assertThat(
                                 team.kubectl(
@@ -69,6 +69,15 @@ class PreviewGuideIT {
                         .isNotBlank()
                         .doesNotContain("pr-42");
             }
+            assertThat(
+                            team.kubectl("get", "deployments,services,ingresses", "-oname")
+                                    .lines()
+                                    .filter(it -> it.contains("pr-42")))
+                    .containsExactlyInAnyOrder(
+                            "deployment.apps/storefront-pr-42",
+                            "deployment.apps/stock-pr-42",
+                            "service/link-pr-42",
+                            "ingress.networking.k8s.io/link-pr-42");
 
             team.get(preview, "/crash");
             await("the crash").until(() -> openAfter(assertApart, team), FAILED::equals);

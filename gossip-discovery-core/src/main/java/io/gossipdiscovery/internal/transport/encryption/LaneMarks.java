@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public record LaneMarks(KeyRing keys, boolean isLoopback) {
     private static final Pattern SERVICE = Pattern.compile("[\\w.-]+");
 
-    /** Returns whether a mark can name a service. That is so for all that a URL can name. */
+    /** Returns whether a name has only letters, digits, dots, hyphens and underscores. */
     public static boolean canName(String service) {
         return SERVICE.matcher(service).matches();
     }

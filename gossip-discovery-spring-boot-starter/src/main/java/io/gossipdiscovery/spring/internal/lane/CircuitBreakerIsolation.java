@@ -13,6 +13,7 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.client.circuitbreaker.ReactiveCircuitBreaker;
+import org.springframework.core.NativeDetector;
 
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -35,7 +36,7 @@ import java.util.function.UnaryOperator;
  */
 public final class CircuitBreakerIsolation implements BeanPostProcessor {
     /** The methods by which a breaker admits a call and learns its outcome. */
-    private static final Set<String> OF_CALL =
+    private static final Set<String> CALL_METHODS =
             Set.of(
                     "tryAcquirePermission",
                     "acquirePermission",
@@ -85,16 +86,19 @@ public final class CircuitBreakerIsolation implements BeanPostProcessor {
     }
 
     private static Object mapResults(
-            Object bean, boolean isClassNeeded, UnaryOperator<@Nullable Object> change) {
+            Object bean, boolean proxyTargetClass, UnaryOperator<@Nullable Object> change) {
+        if (NativeDetector.inNativeImage()) {
+            return bean; // it cannot generate classes
+        }
         ProxyFactory proxy = new ProxyFactory(bean);
-        proxy.setProxyTargetClass(isClassNeeded);
+        proxy.setProxyTargetClass(proxyTargetClass);
         proxy.addAdvice((MethodInterceptor) call -> change.apply(call.proceed()));
         return proxy.getProxy(bean.getClass().getClassLoader());
     }
 
     /**
-     * For a marked request, returns a breaker that counts calls on its own. All else reaches the
-     * shared one, such as a customizer that adds a listener only once.
+     * For a marked request, returns a breaker that passes admission and outcome to a throwaway
+     * breaker. All other methods go to the shared one, so that no listener is lost.
      */
     private static CircuitBreaker forRequest(CircuitBreaker shared, IncomingHeaders request) {
         if (request.mark == null) {
@@ -106,7 +110,7 @@ public final class CircuitBreakerIsolation implements BeanPostProcessor {
                         method.isDefault()
                                 ? InvocationHandler.invokeDefault(proxy, method, arguments)
                                 : AopUtils.invokeJoinpointUsingReflection(
-                                        OF_CALL.contains(method.getName()) ? own : shared,
+                                        CALL_METHODS.contains(method.getName()) ? own : shared,
                                         method,
                                         arguments);
         return (CircuitBreaker)
@@ -118,7 +122,8 @@ public final class CircuitBreakerIsolation implements BeanPostProcessor {
 
     /**
      * Takes the mark to the thread on which a breaker runs its call. Spring Cloud passes the
-     * observation on only for breakers that are created late enough.
+     * observation on only for breakers that are created after the factory has received its {@code
+     * ObservationRegistry}.
      */
     private record WithMark(org.springframework.cloud.client.circuitbreaker.CircuitBreaker breaker)
             implements org.springframework.cloud.client.circuitbreaker.CircuitBreaker {
@@ -131,9 +136,18 @@ public final class CircuitBreakerIsolation implements BeanPostProcessor {
         }
 
         @Override
+        public <T> T run(Supplier<T> call) {
+            return breaker.run(withMark(call));
+        }
+
+        @Override
         public <T> T run(Supplier<T> call, Function<Throwable, T> fallback) {
+            return breaker.run(withMark(call), fallback);
+        }
+
+        private static <T> Supplier<T> withMark(Supplier<T> call) {
             IncomingHeaders request = IncomingHeaders.current();
-            return breaker.run(request.mark == null ? call : () -> request.during(call), fallback);
+            return request.mark == null ? call : () -> request.during(call);
         }
     }
 

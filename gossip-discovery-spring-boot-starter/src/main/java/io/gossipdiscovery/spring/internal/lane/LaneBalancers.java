@@ -59,15 +59,16 @@ public final class LaneBalancers {
      */
     public Optional<ServiceInstance> pick(String service, LaneMark mark, List<Target> tried) {
         Catalog catalog = node.awaitCatalog(service);
-        List<CatalogEntry> entries = catalog.inLane(service, mark.lane());
-        return entries.isEmpty() && !isNamed(service, mark, catalog)
-                ? Optional.empty()
-                : Optional.of(of(service, mark).pick(mark, entries, tried));
+        return needsLane(service, mark, catalog)
+                ? Optional.of(
+                        of(service, mark).pick(mark, catalog.inLane(service, mark.lane()), tried))
+                : Optional.empty();
     }
 
-    private static boolean isNamed(String service, LaneMark mark, Catalog catalog) {
+    private static boolean needsLane(String service, LaneMark mark, Catalog catalog) {
         ServiceName name = ServiceName.parse(service);
-        return mark.names(name.site().equals(catalog.home()) ? name.service() : service);
+        return mark.names(name.site().equals(catalog.home()) ? name.service() : service)
+                || !catalog.inLane(service, mark.lane()).isEmpty();
     }
 
     /** Returns the balancer that learns from a marked call, wherever that call goes. */
@@ -76,15 +77,14 @@ public final class LaneBalancers {
     }
 
     /**
-     * Refuses a marked call that something else would send past the lane.
+     * Refuses a marked call that the application's own load balancer would send past the lane.
      *
      * @throws LaneException if it would
      */
     public void requireInLane(String service, LaneMark mark, ServiceInstance chosen) {
         Catalog catalog = node.catalog();
-        List<CatalogEntry> entries = catalog.inLane(service, mark.lane());
-        if ((!entries.isEmpty() || isNamed(service, mark, catalog))
-                && !Lanes.isAmong(chosen, entries)) {
+        if (needsLane(service, mark, catalog)
+                && !Lanes.isAmong(chosen, catalog.inLane(service, mark.lane()))) {
             throw of(service, mark)
                     .failure(
                             mark,

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.util.StringUtils;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -89,7 +90,10 @@ public final class Lanes {
         return mark;
     }
 
-    /** The application answers requests before it has registered, and after it has deregistered. */
+    /**
+     * Includes the configured names, because an application also answers while it is not
+     * registered.
+     */
     private Stream<String> ownServices(RunningNode running) {
         return Stream.of(
                         Stream.of(
@@ -103,22 +107,26 @@ public final class Lanes {
     }
 
     /**
-     * Returns the mark of a call: its own, that of the incoming request, or else that of this
-     * application's lane. The receiver verifies a mark that the application has put on the call.
+     * Returns the mark of a call: its own, or else that of the incoming request. An application in
+     * a lane adds its own services under test, unless the mark is for another lane. The receiver
+     * verifies a mark that the application has put on the call.
      *
-     * @param onCall the values of the header on the outgoing request
+     * @param onCall the values of the header on the outgoing request. They may be null or blank if
+     *     the application copies headers from requests that lack them
      */
     public @Nullable LaneMark markOf(
             @Nullable Collection<String> onCall, IncomingHeaders incoming) {
-        if (onCall != null) {
-            return LaneMark.parse(String.join(",", onCall));
-        }
-        if (incoming.mark != null || ownLane == null) {
-            return incoming.mark;
+        LaneMark given =
+                onCall != null && onCall.stream().anyMatch(StringUtils::hasText)
+                        ? LaneMark.parse(String.join(",", onCall))
+                        : incoming.mark;
+        if (ownLane == null || given != null && !given.lane().equals(ownLane)) {
+            return given;
         }
         RunningNode running = node.discovery();
-        List<String> services =
-                Stream.concat(ownServices(running), properties.laneServices().stream()).toList();
+        List<String> services = new ArrayList<>(properties.laneServices());
+        ownServices(running).forEach(services::add);
+        services.addAll(given == null ? List.of() : given.services());
         return running.laneMarks()
                 .create(ownLane, services)
                 .orElseThrow(

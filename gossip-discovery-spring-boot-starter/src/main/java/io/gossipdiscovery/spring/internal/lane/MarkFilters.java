@@ -35,9 +35,6 @@ public final class MarkFilters {
     /** A cache must not serve the refusal to requests without the mark. */
     private static final String NO_STORE = "no-store";
 
-    /** Runs inside the observation of the request, and before the application's filters. */
-    private static final int ORDER = Ordered.HIGHEST_PRECEDENCE + 2;
-
     private MarkFilters() {}
 
     /** The filter for servlets. A separate management server does not get it. */
@@ -93,9 +90,10 @@ public final class MarkFilters {
             return false;
         }
 
+        /** Runs inside the filter that starts the observation of the request. */
         @Override
         public int getOrder() {
-            return ORDER;
+            return HIGHEST_PRECEDENCE + 2;
         }
     }
 
@@ -145,7 +143,7 @@ public final class MarkFilters {
 
         @Override
         public int getOrder() {
-            return ORDER;
+            return HIGHEST_PRECEDENCE;
         }
     }
 }

@@ -77,7 +77,7 @@ public final class CallHeaders {
             IncomingHeaders incoming) {
         LaneMark mark = lanes.markOf(marks, incoming);
         boolean isRemote = instance != null && ServiceInstances.isRemote(instance);
-        if (mark == null && !isRemote) {
+        if (mark == null && marks == null && !isRemote) {
             return Map.of();
         }
         Map<String, List<String>> changes = new HashMap<>();

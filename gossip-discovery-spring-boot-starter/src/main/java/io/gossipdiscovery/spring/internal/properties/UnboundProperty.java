@@ -131,7 +131,7 @@ record UnboundProperty(String name, String source) {
      * Returns whether the name suggests that the property is meant to put a preview in its lane.
      */
     boolean looksLikeLane() {
-        return name.matches("(?is)gossip.discovery.lane.*");
+        return name.matches("(?is)gossip[._]discovery[._]lane.*");
     }
 
     /** Returns whether the name suggests that the property is meant to protect something. */
