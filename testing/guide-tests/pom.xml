@@ -117,6 +117,8 @@
                         <project.version>${project.version}</project.version>
                         <spring-boot.version>${spring-boot.version}</spring-boot.version>
                         <boot3.spring-boot.version>${boot3.spring-boot.version}</boot3.spring-boot.version>
+                        <spring-cloud.version>${spring-cloud.version}</spring-cloud.version>
+                        <boot3.spring-cloud.version>${boot3.spring-cloud.version}</boot3.spring-cloud.version>
                         <maven.cache>${settings.localRepository}</maven.cache>
                         <!-- The test classes share one release. -->
                         <junit.jupiter.execution.parallel.enabled>false</junit.jupiter.execution.parallel.enabled>

@@ -79,7 +79,12 @@ public enum ProblemKind {
     BRIDGE_OPEN,
 
     /** A service that exists, or existed in the last hour, has no healthy instance. */
-    NO_INSTANCE;
+    NO_INSTANCE,
+
+    /**
+     * The fallback address of a service accepts no connection, so gossip cannot be switched off.
+     */
+    FALLBACK_UNREACHABLE;
 
     /**
      * Returns whether problems of this kind are detected by the affected node itself, which

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring;
 
-import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -41,7 +41,7 @@ public final class Applications implements AutoCloseable {
         application.setRegisterShutdownHook(false);
         ConfigurableApplicationContext context = application.run(arguments.toArray());
         running.push(context);
-        context.getBeanProvider(GossipNode.class)
+        context.getBeanProvider(NodeLifecycle.class)
                 .ifAvailable(
                         node ->
                                 seed =

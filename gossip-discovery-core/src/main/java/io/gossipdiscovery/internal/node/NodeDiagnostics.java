@@ -77,6 +77,11 @@ public final class NodeDiagnostics implements Diagnostics {
         node.diagnosis().outgoing.setLanes(calls);
     }
 
+    /** Records whether the fallback address of a called service accepts no connection. */
+    public void setFallbackUnreachable(String service, boolean isUnreachable) {
+        node.diagnosis().outgoing.setFallbackUnreachable(service, isUnreachable);
+    }
+
     /** Sets the name under which this node's calls are shown if it registers no service. */
     public void setApplication(String name) {
         node.diagnosis().outgoing.setApplication(name);

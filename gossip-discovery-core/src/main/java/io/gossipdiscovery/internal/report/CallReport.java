@@ -36,13 +36,18 @@ public record CallReport(String application, List<Callee> services, boolean isTr
      *     empty if they go to instances of this site
      */
     public record Callee(
-            String service, Summary calls, Streak streak, String detour, List<Fault> faults) {
+            String service,
+            Summary calls,
+            Streak streak,
+            String detour,
+            List<Fault> faults,
+            boolean isFallbackUnreachable) {
         /** The detour through the fallback address. No site can have this name. */
         public static final String FALLBACK = "the fallback address";
 
         /** Describes calls that are counted, but are no evidence about the service. */
         Callee(String service, Summary calls) {
-            this(service, calls, Streak.UNKNOWN, "", List.of());
+            this(service, calls, Streak.UNKNOWN, "", List.of(), false);
         }
 
         Callee plus(Callee other) {
@@ -51,7 +56,8 @@ public record CallReport(String application, List<Callee> services, boolean isTr
                     calls.plus(other.calls),
                     streak.worse(other.streak),
                     detour.isEmpty() ? other.detour : detour,
-                    Stream.concat(faults.stream(), other.faults.stream()).distinct().toList());
+                    Stream.concat(faults.stream(), other.faults.stream()).distinct().toList(),
+                    isFallbackUnreachable || other.isFallbackUnreachable);
         }
     }
 
@@ -97,7 +103,8 @@ public record CallReport(String application, List<Callee> services, boolean isTr
                                 new Fault(
                                         text(group, fault.host),
                                         group.port(fault.port),
-                                        group.constant(fault.kind, InstanceFault.FAILING))));
+                                        group.constant(fault.kind, InstanceFault.FAILING))),
+                codec.flag(it.isFallbackUnreachable));
     }
 
     private static long millis(Codec codec, long value) {

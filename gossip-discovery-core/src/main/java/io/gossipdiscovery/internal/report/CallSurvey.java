@@ -187,6 +187,7 @@ public final class CallSurvey {
                             }
                         });
         unknownCalls().ifPresent(problems::add);
+        unreachableFallbacks().ifPresent(problems::add);
         Instant since = starts.values().stream().max(Comparator.naturalOrder()).orElse(now);
         return new Diagnosis(
                 problems,
@@ -282,6 +283,28 @@ public final class CallSurvey {
                                 (isOne ? "" : "One example is " + first.instance() + ". ")
                                         + Sentences.of(first.why()))
                         .about(List.of(service), null));
+    }
+
+    private Optional<Problem> unreachableFallbacks() {
+        List<Report> all =
+                reports.stream().filter(it -> it.callee().isFallbackUnreachable()).toList();
+        List<String> services =
+                List.copyOf(byName(all.stream(), it -> it.callee().service()).keySet());
+        if (services.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Problem(
+                                ProblemKind.FALLBACK_UNREACHABLE,
+                                services.get(0),
+                                false,
+                                "The fallback address of "
+                                        + names(services.stream())
+                                        + " accepts no connection.",
+                                "If gossip were switched off, calls from "
+                                        + names(all.stream().map(Report::application))
+                                        + " would fail. The log of the caller names the address.")
+                        .about(services, null));
     }
 
     /** Returns a problem if no member of some application has answered. Lanes do not count. */

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -37,6 +38,8 @@ public final class OutgoingCalls {
      */
     private final Map<String, RecentCalls> closed = new ConcurrentHashMap<>();
 
+    private final Set<String> unreachableFallbacks = ConcurrentHashMap.newKeySet();
+
     private volatile String application = "";
     private volatile Supplier<Map<String, RecentCalls>> lanes = Map::of;
 
@@ -56,6 +59,14 @@ public final class OutgoingCalls {
      */
     public void setLanes(Supplier<Map<String, RecentCalls>> lanes) {
         this.lanes = lanes;
+    }
+
+    public void setFallbackUnreachable(String service, boolean isUnreachable) {
+        if (isUnreachable) {
+            unreachableFallbacks.add(service);
+        } else {
+            unreachableFallbacks.remove(service);
+        }
     }
 
     /** Keeps the calls of a load balancer that the node no longer has. */
@@ -102,17 +113,23 @@ public final class OutgoingCalls {
         return withinLimits(byService.values().stream().sorted(MOST_IMPORTANT_FIRST).toList());
     }
 
-    private static Callee describe(NamedBalancer named, Summary calls, long nowNanos) {
+    private Callee describe(NamedBalancer named, Summary calls, long nowNanos) {
         Balancer<?> balancer = named.balancer();
         Streak streak = balancer.recentCalls().streak(nowNanos);
+        boolean lacksFallback = unreachableFallbacks.contains(named.service());
         // A balancer learns only from calls, so an idle one may not know that a fault has ended.
         if (!streak.isFailing() && !balancer.recentCalls().isInUse(nowNanos)) {
-            return new Callee(named.service(), calls, streak, "", List.of());
+            return new Callee(named.service(), calls, streak, "", List.of(), lacksFallback);
         }
         String detour =
                 named.hasFallenBack().getAsBoolean() ? Callee.FALLBACK : balancer.failoverSite();
         return new Callee(
-                named.service(), calls, streak, detour, faults(balancer, streak.isFailing()));
+                named.service(),
+                calls,
+                streak,
+                detour,
+                faults(balancer, streak.isFailing()),
+                lacksFallback);
     }
 
     private static List<Fault> faults(Balancer<?> balancer, boolean isFailing) {
@@ -129,7 +146,14 @@ public final class OutgoingCalls {
         for (Callee it : all.subList(0, Math.min(all.size(), CallReport.MAX_SERVICES))) {
             List<Fault> faults = it.faults().stream().limit(room).toList();
             room -= faults.size();
-            kept.add(new Callee(it.service(), it.calls(), it.streak(), it.detour(), faults));
+            kept.add(
+                    new Callee(
+                            it.service(),
+                            it.calls(),
+                            it.streak(),
+                            it.detour(),
+                            faults,
+                            it.isFallbackUnreachable()));
         }
         return new CallReport(application, kept, !kept.equals(all));
     }

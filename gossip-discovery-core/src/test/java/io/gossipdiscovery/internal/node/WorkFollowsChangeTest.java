@@ -57,7 +57,8 @@ class WorkFollowsChangeTest {
                         new RecentCalls.Summary(3000, 2, 40, 10),
                         new Streak(0, Symptom.ERROR, 0, 20),
                         "",
-                        List.of());
+                        List.of(),
+                        false);
         CallReport report =
                 new CallReport("a-typical-name", Collections.nCopies(10, callee), false);
 

@@ -69,7 +69,10 @@ class CallSurveyTest {
 
     @Test
     void theMembersOfAnApplicationShareOneEdge() {
-        call("shop", new Callee("stock", new Summary(30, 30, 100, 5_000), FAILING, "", List.of()));
+        call(
+                "shop",
+                new Callee(
+                        "stock", new Summary(30, 30, 100, 5_000), FAILING, "", List.of(), false));
         call("shop", new Callee("STOCK", new Summary(10, 0, 20, 1_000)));
         call("shop", new Callee("stock", new Summary(5, 0, 0, 9_000)));
 
@@ -137,7 +140,7 @@ class CallSurveyTest {
     }
 
     private void fail(String caller, String service) {
-        call(caller, new Callee(service, new Summary(9, 9, 1, 0), FAILING, "", List.of()));
+        call(caller, new Callee(service, new Summary(9, 9, 1, 0), FAILING, "", List.of(), false));
     }
 
     /** Adds a member, which has started after all others. */

@@ -107,7 +107,8 @@ class ReadOnlyRequestTest {
                         new RecentCalls.Summary(9, 8, 7, 6),
                         new Streak(5, Symptom.TIMEOUT, 4, 3),
                         "w",
-                        List.of(fault));
+                        List.of(fault),
+                        true);
 
         assertFormat(
                 new ReadOnlyRequest.Calls(),
@@ -120,6 +121,7 @@ class ReadOnlyRequestTest {
                                                 + "0177"
                                                 + "01"
                                                 + group("0168005003" + more)
+                                                + "01"
                                                 + more)
                                 + "01"
                                 + more);

@@ -1,27 +1,46 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
+import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
 import io.gossipdiscovery.spring.internal.discovery.FallbackDiscoveryClient;
+import io.gossipdiscovery.spring.internal.node.SwitchedOffNode;
 import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
+import io.gossipdiscovery.spring.internal.registration.OwnInstance;
+import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.registration.GossipRegistration;
 
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.cloud.client.CommonsClientAutoConfiguration;
 import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.ConditionalOnReactiveDiscoveryEnabled;
 import org.springframework.cloud.client.ReactiveCommonsClientAutoConfiguration;
+import org.springframework.cloud.client.serviceregistry.ServiceRegistryAutoConfiguration;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.core.env.Environment;
 
 /**
  * Sends load-balanced calls to the fallback address if {@code gossip.discovery.enabled} is false.
- * No node runs then, and Spring Cloud's own load balancer makes the calls.
+ * No node runs then, and Spring Cloud's own load balancer makes the calls. The beans that
+ * applications inject still exist, so that every application can be switched off.
  *
  * @since 0.1.0
  */
 @AutoConfiguration(
+        // The endpoint serviceregistry would accept a status that has no effect.
+        after = ServiceRegistryAutoConfiguration.class,
         before = {
             CommonsClientAutoConfiguration.class,
             ReactiveCommonsClientAutoConfiguration.class
@@ -42,14 +61,49 @@ public final class GossipFallbackAutoConfiguration {
         return client;
     }
 
+    @Bean("gossip.switchedOffNode")
+    @ConditionalOnMissingBean(GossipNode.class)
+    SwitchedOffNode gossipSwitchedOffNode(Environment environment) {
+        return new SwitchedOffNode(GossipDiscoveryProperties.current(environment).cluster());
+    }
+
+    @Bean
+    @Fallback
+    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+    GossipRegistration gossipRegistration(ApplicationContext context) {
+        return OwnInstance.withoutNode(context);
+    }
+
+    @Bean
+    @Fallback
+    @ConditionalOnMissingBean
+    GossipServiceRegistry gossipServiceRegistry(
+            GossipNode node, ObjectProvider<GossipRegistration> own) {
+        GossipServiceRegistry registry = new GossipServiceRegistry(node);
+        own.ifUnique(registry::register); // so that the application can still set its status
+        return registry;
+    }
+
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnReactiveDiscoveryEnabled
     static class Reactive {
         @Bean("gossip.reactiveFallbackDiscoveryClient")
         @ConditionalOnMissingBean
-        FallbackDiscoveryClient.Reactive gossipReactiveFallbackDiscoveryClient(
+        GossipReactiveDiscoveryClient gossipReactiveFallbackDiscoveryClient(
                 FallbackDiscoveryClient client) {
-            return new FallbackDiscoveryClient.Reactive(client);
+            return new GossipReactiveDiscoveryClient(client);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass({HealthIndicator.class, ConditionalOnEnabledHealthIndicator.class})
+    static class HealthConfiguration {
+        /** Spring Boot does not start if a health group names an indicator that is missing. */
+        @Bean
+        @ConditionalOnMissingBean(name = "gossipHealthIndicator")
+        @ConditionalOnEnabledHealthIndicator("gossip")
+        HealthIndicator gossipHealthIndicator() {
+            return () -> Health.up().withDetail("enabled", false).build();
         }
     }
 }

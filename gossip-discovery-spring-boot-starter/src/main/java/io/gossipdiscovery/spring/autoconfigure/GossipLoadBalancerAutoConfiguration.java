@@ -4,7 +4,9 @@ import io.gossipdiscovery.spring.internal.lane.Lanes;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallHeaders;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
+import io.gossipdiscovery.spring.internal.loadbalancer.FallbackCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingLoadBalancerClient;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -20,6 +22,7 @@ import org.springframework.cloud.loadbalancer.config.BlockingLoadBalancerClientA
 import org.springframework.cloud.loadbalancer.config.LoadBalancerAutoConfiguration;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /**
  * Makes Spring Cloud LoadBalancer avoid instances whose recent calls failed or were slow. It also
@@ -54,6 +57,12 @@ public final class GossipLoadBalancerAutoConfiguration {
     @ConditionalOnMissingBean
     ConnectionCheck gossipConnectionCheck(ObjectProvider<SslBundles> bundles) {
         return new ConnectionCheck(bundles.getIfUnique());
+    }
+
+    @Bean("gossip.fallbackCheck")
+    @ConditionalOnMissingBean
+    FallbackCheck gossipFallbackCheck(NodeLifecycle node, Environment environment) {
+        return new FallbackCheck(node, environment, FallbackCheck.PAUSE);
     }
 
     @Bean("gossip.callHeaders")

@@ -8,6 +8,7 @@ import io.gossipdiscovery.spring.internal.loadbalancer.BalancerNodeAdapter;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallReporter;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
+import io.gossipdiscovery.spring.internal.loadbalancer.FallbackCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup;
 import io.gossipdiscovery.spring.internal.loadbalancer.LoadBalancerDefaults;
 import io.gossipdiscovery.spring.internal.loadbalancer.LoadBalancerPostProcessor;
@@ -99,13 +100,15 @@ public final class GossipLoadBalancerClientConfiguration {
             ConnectionCheck check,
             ObjectProvider<ConnectRetry> connectRetry,
             LoadBalancerClientFactory loadBalancers,
-            Lanes lanes) {
+            Lanes lanes,
+            FallbackCheck fallbackCheck) {
         return new CallReporter(
                 balancer,
                 new BalancerNodeAdapter(node, balancer, check),
                 connectRetry.getIfAvailable(),
                 loadBalancers,
-                lanes);
+                lanes,
+                fallbackCheck);
     }
 
     @Bean("gossip.callRecorder")

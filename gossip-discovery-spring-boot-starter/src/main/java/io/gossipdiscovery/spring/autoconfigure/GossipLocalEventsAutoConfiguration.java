@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.autoconfigure;
 import io.gossipdiscovery.spring.events.GossipEvents;
 import io.gossipdiscovery.spring.events.QueryHandler;
 import io.gossipdiscovery.spring.internal.events.LocalEvents;
-import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Bean;
  * @since 0.1.0
  */
 @AutoConfiguration(after = GossipEventsAutoConfiguration.class)
-@ConditionalOnMissingBean({GossipNode.class, GossipEvents.class})
+@ConditionalOnMissingBean({NodeLifecycle.class, GossipEvents.class})
 public final class GossipLocalEventsAutoConfiguration {
 
     @Bean("gossip.events")

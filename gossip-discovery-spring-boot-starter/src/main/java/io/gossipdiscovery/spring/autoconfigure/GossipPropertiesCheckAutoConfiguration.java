@@ -2,16 +2,22 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.lane.OtherRegistryCheck;
 import io.gossipdiscovery.spring.internal.properties.ExtensionProperties;
+import io.gossipdiscovery.spring.internal.properties.FrozenSwitches;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.UnknownPropertiesCheck;
 
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.beans.factory.support.BeanDefinitionBuilder;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotationMetadata;
 
 /**
  * Reports unknown and conflicting properties. It applies even if gossip is disabled, so that a
@@ -20,6 +26,7 @@ import org.springframework.core.env.Environment;
  * @since 0.1.0
  */
 @AutoConfiguration
+@Import(GossipPropertiesCheckAutoConfiguration.SwitchesRegistrar.class)
 public final class GossipPropertiesCheckAutoConfiguration {
 
     @Bean("gossip.unknownPropertiesCheck")
@@ -33,5 +40,18 @@ public final class GossipPropertiesCheckAutoConfiguration {
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     static OtherRegistryCheck gossipOtherRegistryCheck(Environment environment) {
         return new OtherRegistryCheck(environment);
+    }
+
+    /** Puts the switches into a bean definition, where processing ahead of time preserves them. */
+    record SwitchesRegistrar(Environment environment) implements ImportBeanDefinitionRegistrar {
+        @Override
+        public void registerBeanDefinitions(
+                AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
+            registry.registerBeanDefinition(
+                    "gossip.frozenSwitches",
+                    BeanDefinitionBuilder.rootBeanDefinition(FrozenSwitches.class)
+                            .addConstructorArgValue(FrozenSwitches.read(environment))
+                            .getBeanDefinition());
+        }
     }
 }

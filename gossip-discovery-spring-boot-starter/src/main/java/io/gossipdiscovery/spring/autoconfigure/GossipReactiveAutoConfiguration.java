@@ -8,6 +8,7 @@ import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.IncomingRequest;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingWebClientFilter;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingWebFluxGateway;
+import io.gossipdiscovery.spring.internal.loadbalancer.ShadowedRouteWarning;
 import io.gossipdiscovery.spring.internal.loadbalancer.SpringRetryWebClientFilter;
 import io.gossipdiscovery.spring.internal.loadbalancer.WebFluxGatewayFilter;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -25,7 +26,9 @@ import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancedExchan
 import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancerClientRequestTransformer;
 import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancerRetryPolicy;
 import org.springframework.cloud.client.loadbalancer.reactive.ReactorLoadBalancerClientAutoConfiguration;
+import org.springframework.cloud.gateway.discovery.DiscoveryLocatorProperties;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
+import org.springframework.cloud.gateway.route.RouteLocator;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -120,6 +123,14 @@ public final class GossipReactiveAutoConfiguration {
         @ConditionalOnMissingBean
         WebFluxGatewayFilter gossipWebFluxGatewayFilter(CallHeaders headers) {
             return new WebFluxGatewayFilter(headers);
+        }
+
+        @Bean("gossip.shadowedRouteWarning")
+        @ConditionalOnMissingBean
+        ShadowedRouteWarning gossipShadowedRouteWarning(
+                ObjectProvider<RouteLocator> routes,
+                ObjectProvider<DiscoveryLocatorProperties> locator) {
+            return new ShadowedRouteWarning(routes, locator);
         }
 
         @Bean("gossip.retryingWebFluxGateway")

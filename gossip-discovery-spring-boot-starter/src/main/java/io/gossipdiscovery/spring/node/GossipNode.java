@@ -35,7 +35,8 @@ public interface GossipNode {
 
     /**
      * Returns the running node. Starts it if it has never run, so that a bean can use it while it
-     * is being created.
+     * is being created. If gossip is switched off and the application has a fallback, the result is
+     * a node without a network, which stays alone.
      *
      * @throws IllegalStateException if the node has stopped
      * @throws StartFailedException if this call starts the node, and it cannot listen

@@ -23,7 +23,7 @@ final class Program implements AutoCloseable {
     /** Only ends a test that has failed. */
     static final Duration LIMIT = Duration.ofMinutes(3);
 
-    private static final Pattern PORT = Pattern.compile("Tomcat started on port (\\d+) ");
+    private static final Pattern PORT = Pattern.compile("(?:Tomcat|Netty) started on port (\\d+) ");
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Path folder;

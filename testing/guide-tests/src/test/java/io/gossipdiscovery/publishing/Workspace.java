@@ -102,6 +102,10 @@ final class Workspace implements AutoCloseable {
                 List.of("-Dmaven.repo.local=" + folder.resolve("cache")));
     }
 
+    Result shell(Path directory, String commands) {
+        return run(directory, List.of("bash", "-e", "-c", commands));
+    }
+
     /** Runs a verb of the script {@code dev} in the copy. */
     Result dev(String verb, List<String> options, String... arguments) {
         String path =

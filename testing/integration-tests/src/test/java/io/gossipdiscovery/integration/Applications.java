@@ -1,7 +1,6 @@
 package io.gossipdiscovery.integration;
 
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -68,7 +67,7 @@ final class Applications implements AutoCloseable {
                         .run(arguments.values().toArray(String[]::new));
         contexts.push(context);
         if (seed.isEmpty()) {
-            context.getBeanProvider(GossipNode.class)
+            context.getBeanProvider(NodeLifecycle.class)
                     .ifAvailable(node -> seed = node.discovery().self().address().toString());
         }
         return context;

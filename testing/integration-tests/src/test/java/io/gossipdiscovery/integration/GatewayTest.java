@@ -5,6 +5,7 @@ import static io.gossipdiscovery.integration.Http.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.ExternalInstances;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
@@ -16,9 +17,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.gateway.route.RouteLocator;
 import org.springframework.cloud.gateway.server.mvc.filter.BeforeFilterFunctions;
 import org.springframework.cloud.gateway.server.mvc.filter.LoadBalancerFilterFunctions;
 import org.springframework.cloud.gateway.server.mvc.handler.GatewayRouterFunctions;
@@ -43,6 +48,7 @@ import java.util.Set;
 @TestInstance(Lifecycle.PER_CLASS)
 class GatewayTest {
     private static final int CALLS = 20;
+    private static final String ROUTES = "spring.cloud.gateway.server.webflux.routes";
     private static final String EJECT_FOR_LONG = "gossip.discovery.load-balancer.ejection-time=1m";
 
     private final Applications applications = new Applications();
@@ -57,7 +63,18 @@ class GatewayTest {
                         Gateway.class,
                         EJECT_FOR_LONG,
                         "spring.cloud.gateway.server.webflux.enabled=true",
-                        "spring.cloud.gateway.server.webflux.discovery.locator.enabled=true");
+                        "spring.cloud.gateway.server.webflux.discovery.locator.enabled=true",
+                        ROUTES + "[0].id=with-filter",
+                        ROUTES + "[0].uri=lb://hidden",
+                        ROUTES + "[0].predicates[0]=Path=/hidden/api/**",
+                        ROUTES + "[0].predicates[1]=Method=GET",
+                        ROUTES + "[1].id=in-front",
+                        ROUTES + "[1].uri=lb://first",
+                        ROUTES + "[1].predicates[0]=Path=/first/**",
+                        ROUTES + "[1].order=-1",
+                        ROUTES + "[2].id=similar",
+                        ROUTES + "[2].uri=lb://first",
+                        ROUTES + "[2].predicates[0]=Path=/firstly/**");
     }
 
     @AfterAll
@@ -73,6 +90,30 @@ class GatewayTest {
 
         await().atMost(LIMIT).until(() -> get(gateway, "shop").statusCode() == 200);
         assertThat(get(gateway, "shop").body()).isEqualTo(Applications.port(shop));
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aWrittenRouteThatTheLocatorHidesIsNamedOnce(CapturedOutput output) {
+        GossipDiscovery node = gateway.getBean(GossipNode.class).discovery();
+        for (String service : List.of("hidden", "first", "last")) {
+            node.register(Instance.of(service, service, "127.0.0.1", 1));
+            await().atMost(LIMIT)
+                    .until(
+                            () ->
+                                    gateway.getBean(RouteLocator.class)
+                                            .getRoutes()
+                                            .any(it -> it.getId().endsWith("_" + service))
+                                            .block());
+        }
+
+        await().atMost(LIMIT)
+                .until(
+                        () ->
+                                output.getAll()
+                                        .contains(
+                                                "The route with-filter gets no requests for /hidden/api/**"));
+        assertThat(output).containsOnlyOnce("Give your route order: -1");
     }
 
     @Test

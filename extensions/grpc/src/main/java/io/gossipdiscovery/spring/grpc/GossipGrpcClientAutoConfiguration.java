@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.grpc;
 
+import io.gossipdiscovery.spring.autoconfigure.ConditionalOnGossipDiscoveryEnabled;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -22,6 +23,7 @@ import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
         afterName = "io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration")
 @ConditionalOnClass({GossipNode.class, GrpcChannelBuilderCustomizer.class})
 @ConditionalOnBean(GossipNode.class)
+@ConditionalOnGossipDiscoveryEnabled
 public final class GossipGrpcClientAutoConfiguration {
     @Bean("gossip.grpcChannelCustomizer")
     @ConditionalOnMissingBean

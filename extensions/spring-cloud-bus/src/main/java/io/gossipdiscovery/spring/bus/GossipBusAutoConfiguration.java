@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.bus;
 
 import io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration;
 import io.gossipdiscovery.spring.internal.events.NodeSubscriptions;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -34,7 +35,7 @@ public final class GossipBusAutoConfiguration {
     @Bean("gossip.busBridge")
     @ConditionalOnMissingBean(BusBridge.class)
     GossipBusBridge gossipBusBridge(
-            ObjectProvider<GossipNode> node,
+            ObjectProvider<NodeLifecycle> node,
             BusProperties properties,
             ConfigurableListableBeanFactory beans,
             BusConsumer consumer,
@@ -48,7 +49,7 @@ public final class GossipBusAutoConfiguration {
     }
 
     @Bean("gossip.busSubscriptions")
-    @ConditionalOnBean({GossipNode.class, GossipBusBridge.class})
+    @ConditionalOnBean({NodeLifecycle.class, GossipBusBridge.class})
     @ConditionalOnMissingBean(name = "gossip.busSubscriptions")
     NodeSubscriptions gossipBusSubscriptions(GossipNode node, GossipBusBridge bridge) {
         return new NodeSubscriptions(node, SmartLifecycle.DEFAULT_PHASE, bridge::subscribe);

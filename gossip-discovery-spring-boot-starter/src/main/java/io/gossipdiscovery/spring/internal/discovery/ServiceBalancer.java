@@ -238,6 +238,11 @@ public final class ServiceBalancer {
         }
     }
 
+    /** Returns the address to which calls would go without gossip, or null if there is none. */
+    public @Nullable ServiceInstance fallback() {
+        return fallback == null ? null : fallback.instance;
+    }
+
     public boolean isFallback(@Nullable ServiceInstance instance) {
         // The gateway on WebMVC wraps the instance, so only the address identifies it.
         return fallback != null

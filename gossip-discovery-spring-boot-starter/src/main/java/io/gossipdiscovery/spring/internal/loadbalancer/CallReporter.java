@@ -44,6 +44,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     private final @Nullable ConnectRetry connectRetry;
     private final LoadBalancerClientFactory loadBalancers;
     private final Lanes lanes;
+    private final FallbackCheck fallbackCheck;
     private final RunningCalls running = new RunningCalls();
 
     /** Whether the instances are chosen by a {@link GossipLoadBalancer}, which knows lanes. */
@@ -59,8 +60,10 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
             BalancerNodeAdapter log,
             @Nullable ConnectRetry connectRetry,
             LoadBalancerClientFactory loadBalancers,
-            Lanes lanes) {
+            Lanes lanes,
+            FallbackCheck fallbackCheck) {
         this.lanes = lanes;
+        this.fallbackCheck = fallbackCheck;
         this.service = service;
         this.balancer = service.balancer();
         this.log = log;
@@ -184,7 +187,9 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
             return;
         }
         service.answeredBy(outcome.isUnanswered() ? null : call.instance());
-        if (outcome == Outcome.TIMEOUT) {
+        if (outcome == Outcome.SUCCESS) {
+            fallbackCheck.succeeded(service);
+        } else if (outcome == Outcome.TIMEOUT) {
             log.timedOut(ServiceBalancer.targetOf(call.instance()), now);
         }
         log.update();

@@ -28,13 +28,15 @@ public final class BridgePorts {
                 "sites",
                 "io.gossipdiscovery.sites.internal.LinkNode",
                 LinkPropertiesCheck.present(environment));
-        require(
-                "bridge",
-                "io.gossipdiscovery.bridge.internal.Bridge",
-                APIS.stream()
-                        .filter(api -> !port(environment, api).isEmpty())
-                        .map(api -> PREFIX + api)
-                        .toList());
+        require("bridge", "io.gossipdiscovery.bridge.internal.Bridge", present(environment));
+    }
+
+    /** Returns the properties that set a port. */
+    static List<String> present(Environment environment) {
+        return APIS.stream()
+                .filter(api -> !port(environment, api).isEmpty())
+                .map(api -> PREFIX + api)
+                .toList();
     }
 
     private static void require(String module, String className, List<String> settings) {

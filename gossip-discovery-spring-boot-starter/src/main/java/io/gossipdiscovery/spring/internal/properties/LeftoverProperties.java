@@ -15,6 +15,7 @@ import org.springframework.core.env.Environment;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -70,6 +71,7 @@ public final class LeftoverProperties {
                 "registration.port");
         it.value(eureka + "secure-port-enabled", "registration.scheme");
         it.value(eureka + "virtual-host-name", "service-name");
+        it.value(eureka + "appname", "service-name");
         it.metadata(eureka + "metadata-map");
 
         String consul = "spring.cloud.consul.discovery.";
@@ -90,6 +92,11 @@ public final class LeftoverProperties {
         it.value(nacos + "cluster-name", "zone");
         it.value(nacos + "weight", "metadata.weight");
         it.metadata(nacos + "metadata");
+
+        it.partition(nacos + "namespace", "public");
+        it.partition(nacos + "group", "DEFAULT_GROUP");
+        it.partition(consul + "default-query-tag", "");
+        it.partition("spring.cloud.zookeeper.discovery.root", "/services");
         return it.found;
     }
 
@@ -101,6 +108,23 @@ public final class LeftoverProperties {
                                 && replacement.equals("service-name");
         if (isSet(old) && !isDefault && !isSet(PREFIX + "." + replacement)) {
             found.add(old + " -> " + replacement);
+        }
+    }
+
+    /**
+     * Checks a property that kept instances apart. Any cluster name is no replacement, because a
+     * developer's instance usually has that of the shared configuration.
+     */
+    private void partition(String old, String usual) {
+        String value = valueOf(old);
+        String name = value.substring(value.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
+        if (isSet(old)
+                && !value.equals(usual)
+                && !valueOf(PREFIX + ".cluster").toLowerCase(Locale.ROOT).contains(name)
+                && !isSet(PREFIX + ".lane")) {
+            found.add(
+                    old
+                            + " -> cluster or lane (it no longer keeps this instance apart from the others of its cluster)");
         }
     }
 

@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.core.env.Environment;
 
 import java.util.List;
 import java.util.Map;
@@ -80,6 +81,24 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
         String service =
                 ApplicationInstance.serviceNameOrDefault(properties, context.getEnvironment());
         Instance instance = fromProperties(service, properties, WebServer.expected(context));
+        return new GossipRegistration(instance.withStatus(InstanceStatus.UP));
+    }
+
+    /**
+     * Describes the application while gossip is switched off. It ignores the node's properties,
+     * which may be the reason for the switch.
+     */
+    public static GossipRegistration withoutNode(ApplicationContext context) {
+        Environment environment = context.getEnvironment();
+        GossipDiscoveryProperties properties = GossipDiscoveryProperties.current(environment);
+        Instance instance =
+                ApplicationInstance.create(
+                        ApplicationInstance.serviceNameOrDefault(properties, environment),
+                        properties,
+                        environment,
+                        OwnAddresses.likeliestAddress().orElse(Address.of("127.0.0.1", 1)),
+                        WebServer.expected(context),
+                        randomSuffix());
         return new GossipRegistration(instance.withStatus(InstanceStatus.UP));
     }
 

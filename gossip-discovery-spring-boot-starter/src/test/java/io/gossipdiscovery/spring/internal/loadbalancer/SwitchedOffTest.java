@@ -3,8 +3,13 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.internal.lane.Lanes;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
+import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.registration.GossipRegistration;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -15,8 +20,11 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.ClassUtils;
 
 import java.net.URI;
+import java.util.HashSet;
+import java.util.Set;
 
 /** An application with {@code gossip.discovery.enabled=false}. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -41,7 +49,7 @@ class SwitchedOffTest {
                     .as("%s", kind)
                     .isEqualTo("platform");
         }
-        assertThat(caller.getBeanNamesForType(GossipNode.class)).isEmpty();
+        assertThat(caller.getBeanNamesForType(NodeLifecycle.class)).isEmpty();
         assertThat(output).containsOnlyOnce("Gossip is switched off");
         assertThat(urlOf(caller, "https://orders/")).hasScheme("https");
         assertThat(caller.getBean(DiscoveryClient.class).getInstances("fixed"))
@@ -49,6 +57,49 @@ class SwitchedOffTest {
                 .containsExactly(1);
         assertThat(caller.getBean(DiscoveryClient.class).getInstances("evil.example.com"))
                 .isEmpty();
+    }
+
+    @Test
+    void theBeansThatAnApplicationInjectsExistButNothingOfTheNodeDoes() {
+
+        String group = "management.endpoint.health.group.readiness.include=readinessState,gossip";
+        String probes = "management.endpoint.health.probes.enabled=true";
+        var on = applications.start("orders", group, probes);
+        var off =
+                applications.start(
+                        "orders",
+                        group,
+                        probes,
+                        "gossip.discovery.enabled=false",
+                        "gossip.discovery.load-balancer.fallback=http://{service}",
+                        "gossip.discovery.advertise.address=0.0.0.0",
+                        "gossip.discovery.security.key-file=missing.key");
+
+        Set<Class<?>> injectable = new HashSet<>();
+        for (String name : on.getBeanDefinitionNames()) {
+            Class<?> type = on.getType(name);
+            if (type != null && type.getName().startsWith("io.gossipdiscovery.")) {
+                injectable.add(type);
+                injectable.addAll(ClassUtils.getAllInterfacesForClassAsSet(type));
+            }
+        }
+        injectable.removeIf(
+                it ->
+                        !it.getName()
+                                .matches(
+                                        "io.gossipdiscovery.spring.(discovery|events|node|registration|spi)\\..*|.*\\.(Registration|ServiceRegistry)"));
+        assertThat(injectable)
+                .hasSizeGreaterThanOrEqualTo(8)
+                .allSatisfy(
+                        it -> assertThat(off.getBeanNamesForType(it)).as("%s", it).isNotEmpty());
+        assertThat(off.getBeanNamesForType(Lanes.class)).isEmpty();
+        assertThat(off.getBean(GossipNode.class).running()).isEmpty();
+        GossipDiscovery alone = off.getBean(GossipNode.class).discovery();
+        alone.joined().join();
+        assertThat(alone.members()).hasSize(1);
+        GossipRegistration registration = off.getBean(GossipRegistration.class);
+        assertThat(registration.getServiceId()).isEqualTo("orders");
+        off.getBean(GossipServiceRegistry.class).setStatus(registration, "OUT_OF_SERVICE");
     }
 
     @Test

@@ -49,9 +49,31 @@ class LeftoverPropertiesTest {
         assertThat(LeftoverProperties.find(environment)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "spring.cloud.nacos.discovery.namespace, dev, cluster, shop-dev",
+        "spring.cloud.nacos.discovery.group, DEV, lane, mine",
+        "spring.cloud.consul.discovery.default-query-tag, dev, cluster, dev",
+        "spring.cloud.zookeeper.discovery.root, /services/dev, cluster, dev"
+    })
+    void aPropertyThatKeptInstancesApartIsNamedAlthoughAClusterIsSet(
+            String old, String value, String replacement, String apart) {
+        environment.setProperty("gossip.discovery.cluster", "shop");
+        environment.setProperty(old, value);
+        assertThat(LeftoverProperties.find(environment))
+                .singleElement()
+                .asString()
+                .startsWith(old + " -> cluster or lane");
+
+        environment.setProperty("gossip.discovery." + replacement, apart);
+        assertThat(LeftoverProperties.find(environment)).isEmpty();
+    }
+
     @Test
     void propertiesThatDidNotChangeTheRegistrationAreNotNamed() {
         TestPropertyValues.of(
+                        "spring.cloud.nacos.discovery.namespace=public",
+                        "spring.cloud.nacos.discovery.group=DEFAULT_GROUP",
                         "eureka.client.service-url.defaultZone=http://registry/",
                         "eureka.instance.lease-renewal-interval-in-seconds=5",
                         "eureka.instance.prefer-ip-address=true",

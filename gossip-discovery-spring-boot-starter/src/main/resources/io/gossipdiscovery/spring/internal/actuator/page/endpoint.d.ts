@@ -328,7 +328,8 @@ export type ProblemKind =
     | 'CALLS_UNKNOWN'
     | 'VIEWS_DIFFER'
     | 'BRIDGE_OPEN'
-    | 'NO_INSTANCE';
+    | 'NO_INSTANCE'
+    | 'FALLBACK_UNREACHABLE';
 
 export interface RegistrarDescriptor {
     name: string;

@@ -26,7 +26,8 @@ export function drawSentence({ fact, effect, isAlarm }) {
  * @returns {Sentence}
  */
 export function findSentence(view) {
-    const [first] = view.problems;
+    // A service may lack a fallback on purpose, which must not occupy the headline for ever.
+    const first = view.problems.find(it => it.kind !== 'FALLBACK_UNREACHABLE');
     // A search answers its own question, unless the problem is urgent or there is nothing else to say.
     const isTold = first && (!view.query || first.affectsCalls || !view.instances.length);
     return (

@@ -1,0 +1,127 @@
+package io.gossipdiscovery.spring.internal.node;
+
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.transport.Transport;
+import io.gossipdiscovery.internal.transport.TransportListener;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.spi.MonitoredInstances;
+import io.gossipdiscovery.spring.spi.StatusOverride;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Stands in for the node while gossip is switched off, so that the beans which inject it can be
+ * created. It does not run, and knows no service.
+ */
+// Not final, so that Spring AOP can create a class-based proxy if an aspect matches this bean.
+public class SwitchedOffNode
+        implements GossipNode, StatusOverride, MonitoredInstances, AutoCloseable {
+    private final String cluster;
+    private @Nullable GossipDiscovery alone;
+
+    public SwitchedOffNode(String cluster) {
+        this.cluster = cluster;
+    }
+
+    @Override
+    public String cluster() {
+        return cluster;
+    }
+
+    @Override
+    public boolean isRunning() {
+        return false;
+    }
+
+    /** Code that insists on a node gets one without a network. Nothing of ours asks for it. */
+    @Override
+    public synchronized GossipDiscovery discovery() {
+        if (alone == null) {
+            NodeConfig config = NodeConfig.local().cluster(cluster).seeds(List.of());
+            alone =
+                    RunningNode.start(
+                            config, List.of(), (eventLoop, ip, port) -> new Nowhere(port));
+        }
+        return alone;
+    }
+
+    @Override
+    public Optional<GossipDiscovery> running() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Catalog catalog() {
+        return CatalogSnapshot.empty();
+    }
+
+    @Override
+    public Catalog awaitCatalog() {
+        return catalog();
+    }
+
+    @Override
+    public Catalog awaitCatalog(String service) {
+        return catalog();
+    }
+
+    @Override
+    public Duration timeSinceStart() {
+        return Duration.ZERO;
+    }
+
+    @Override
+    public boolean isCatalogReady(@Nullable String service) {
+        return true;
+    }
+
+    @Override
+    public void overrideStatus(InstanceStatus status) {}
+
+    @Override
+    public void cancelOverride() {}
+
+    @Override
+    public List<Entry> list() {
+        return List.of();
+    }
+
+    @Override
+    public synchronized void close() {
+        if (alone != null) {
+            alone.close();
+        }
+    }
+
+    /** A transport that has no socket, and drops all packets. */
+    private record Nowhere(int port) implements Transport {
+        @Override
+        public void open(TransportListener listener) {}
+
+        @Override
+        public void flush() {}
+
+        @Override
+        public void sendUdp(Address to, ByteBuffer packet) {}
+
+        @Override
+        public void sendTcp(Address to, ByteBuffer packet) {}
+
+        @Override
+        public void openLifeline(Address to, ByteBuffer packet) {}
+
+        @Override
+        public void closeLifeline(Address to) {}
+    }
+}

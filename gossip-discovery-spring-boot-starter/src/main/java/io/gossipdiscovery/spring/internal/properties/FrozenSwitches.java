@@ -1,0 +1,91 @@
+package io.gossipdiscovery.spring.internal.properties;
+
+import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
+
+import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
+
+import org.springframework.aot.AotDetector;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.EnvironmentAware;
+import org.springframework.core.env.Environment;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Stops an application that was processed ahead of time if a property asks for other beans than
+ * those of its build. Spring evaluates the conditions of beans only in that build, so the property
+ * would have no effect.
+ */
+public final class FrozenSwitches implements BeanFactoryPostProcessor, EnvironmentAware {
+    /** The properties that remove beans if they are false. */
+    private static final List<String> SWITCHES =
+            List.of(
+                    PREFIX + ".enabled",
+                    PREFIX + ".registration.enabled",
+                    PREFIX + ".load-balancer.retry",
+                    "spring.cloud.discovery.enabled",
+                    "spring.cloud.service-registry.enabled",
+                    "spring.cloud.service-registry.auto-registration.enabled");
+
+    private final List<String> ofBuild;
+    private List<String> now = List.of();
+
+    /**
+     * Creates the check.
+     *
+     * @param ofBuild the result of {@link #read} when the bean was defined
+     */
+    public FrozenSwitches(List<String> ofBuild) {
+        this.ofBuild = ofBuild;
+    }
+
+    /**
+     * Returns a text such as "gossip.discovery.enabled is true" for each fact that decides on
+     * beans.
+     */
+    public static List<String> read(Environment environment) {
+        Binder binder = Binder.get(environment);
+        List<String> facts = new ArrayList<>();
+        SWITCHES.forEach(
+                it -> facts.add(it + " is " + binder.bind(it, Boolean.class).orElse(true)));
+        // The beans for these properties do no harm without them, so only their presence counts.
+        List<String> set =
+                new ArrayList<>(
+                        BridgePorts.present(environment).isEmpty()
+                                ? List.of()
+                                : List.of(PREFIX + ".bridge"));
+        if (!LinkPropertiesCheck.present(environment).isEmpty()) {
+            set.add(PREFIX + ".sites");
+        }
+        boolean isEnabled = facts.contains(PREFIX + ".enabled is true");
+        String needed = isEnabled ? PREFIX + ".join.ready-seeds" : FallbackTemplate.PROPERTY;
+        if (!binder.bind(needed, Bindable.listOf(String.class)).orElseGet(List::of).isEmpty()) {
+            set.add(needed);
+        }
+        set.forEach(it -> facts.add(it + " is set"));
+        return facts;
+    }
+
+    @Override
+    public void setEnvironment(Environment environment) {
+        now = AotDetector.useGeneratedArtifacts() ? read(environment) : List.of();
+    }
+
+    @Override
+    public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+        for (String fact : now) {
+            if (!ofBuild.contains(fact)) {
+                String[] parts = fact.split(" ", 2);
+                throw new InvalidGossipPropertyException(
+                        parts[0],
+                        parts[1]
+                                + ", but it was not when this application was processed ahead of time. Spring AOT has fixed the beans then, so the property would have no effect",
+                        "On the JVM, start the application without -Dspring.aot.enabled=true. Otherwise, set the property in the build too.");
+            }
+        }
+    }
+}
