@@ -7,6 +7,7 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.internal.transport.TransportListener;
+import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -51,7 +52,9 @@ public class SwitchedOffNode
             NodeConfig config = NodeConfig.local().cluster(cluster).seeds(List.of());
             alone =
                     RunningNode.start(
-                            config, List.of(), (eventLoop, ip, port) -> new Nowhere(port));
+                            config,
+                            List.of(),
+                            (eventLoop, ip, port) -> new Nowhere(DefaultSeeds.FIRST_PORT));
         }
         return alone;
     }
