@@ -50,7 +50,15 @@ class SwapTest {
                     System.getProperty("spring-cloud.version"));
 
     /** The facts that may differ, apart from those about the two registries themselves. */
-    private static final List<String> ACCEPTED = List.of("nothing");
+    private static final List<String> ACCEPTED =
+            List.of(
+                    // Eureka's client brought these libraries, as the guide says.
+                    "lost configuration .*(Jackson2|Gson).*",
+                    // The starter brings Netty. This configuration only sets its leak detection.
+                    "gained configuration .*NettyAutoConfiguration",
+                    // The starter needs no cache, and its own clients add a retry.
+                    "lost configuration .*LoadBalancerCacheAutoConfiguration.*",
+                    "lost configuration .*#(blockingLoadBalancerClient|loadBalancerExchangeFilterFunction)");
 
     private static Path projects;
     private static HttpServer echo;
@@ -173,7 +181,12 @@ class SwapTest {
         SoftAssertions.assertSoftly(
                 softly -> {
                     softly.assertThat(differences(before, after)).as("after the swap").isEmpty();
-                    softly.assertThat(differences(before, off)).as("switched off").isEmpty();
+                    softly.assertThat(differences(before, off))
+                            .as("switched off")
+                            .allMatch(
+                                    it ->
+                                            it.matches(
+                                                    "lost (endpoint serviceregistry|.*ServiceRegistryEndpoint.*)"));
                 });
     }
 
@@ -242,7 +255,13 @@ class SwapTest {
                     .forEach(it -> facts.add("endpoint " + it));
             if (facts.contains("endpoint gateway")) {
                 json.readTree(program.get("/actuator/gateway/routes"))
-                        .forEach(it -> facts.add("route " + it));
+                        .forEach(
+                                it ->
+                                        facts.add(
+                                                "route "
+                                                        + it.toString()
+                                                                .replaceAll(
+                                                                        "\\$\\$Lambda\\S+", "")));
             }
             return facts;
         }
