@@ -77,7 +77,10 @@ class LaneBreakersTest {
                         SERVLET,
                         "mvc",
                         Mvc.class,
-                        "spring.cloud.openfeign.circuitbreaker.enabled=true");
+                        "spring.cloud.openfeign.circuitbreaker.enabled=true",
+                        // On Spring Boot 3, the gateway leaks a connection of Apache's pool for
+                        // each status that trips its breaker.
+                        "spring.http.client.factory=jdk");
         flux =
                 start(
                         REACTIVE,
