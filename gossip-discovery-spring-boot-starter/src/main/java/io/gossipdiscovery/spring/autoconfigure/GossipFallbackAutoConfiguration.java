@@ -4,18 +4,17 @@ import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
 import io.gossipdiscovery.spring.internal.discovery.FallbackDiscoveryClient;
 import io.gossipdiscovery.spring.internal.node.SwitchedOffNode;
 import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
-import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.internal.registration.OwnInstance;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -23,6 +22,7 @@ import org.springframework.cloud.client.CommonsClientAutoConfiguration;
 import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.ConditionalOnReactiveDiscoveryEnabled;
 import org.springframework.cloud.client.ReactiveCommonsClientAutoConfiguration;
+import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistryAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -39,7 +39,8 @@ import org.springframework.core.env.Environment;
  * @since 0.1.0
  */
 @AutoConfiguration(
-        // The endpoint serviceregistry would accept a status that has no effect.
+        // Runs later, so that Spring Cloud sees no registry. It then omits the endpoint
+        // serviceregistry, which would accept a status that has no effect.
         after = ServiceRegistryAutoConfiguration.class,
         before = {
             CommonsClientAutoConfiguration.class,
@@ -50,6 +51,7 @@ import org.springframework.core.env.Environment;
 public final class GossipFallbackAutoConfiguration {
 
     @Bean("gossip.fallbackDiscoveryClient")
+    @Fallback
     @ConditionalOnMissingBean
     FallbackDiscoveryClient gossipFallbackDiscoveryClient(Environment environment) {
         String template = environment.getProperty(FallbackTemplate.PROPERTY);
@@ -64,24 +66,35 @@ public final class GossipFallbackAutoConfiguration {
     @Bean("gossip.switchedOffNode")
     @ConditionalOnMissingBean(GossipNode.class)
     SwitchedOffNode gossipSwitchedOffNode(Environment environment) {
-        return new SwitchedOffNode(GossipDiscoveryProperties.current(environment).cluster());
+        return new SwitchedOffNode(
+                Binder.get(environment)
+                        .bind("gossip.discovery.cluster", String.class)
+                        .orElse("default"));
     }
 
     @Bean
     @Fallback
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-    GossipRegistration gossipRegistration(ApplicationContext context) {
-        return OwnInstance.withoutNode(context);
+    GossipRegistration gossipRegistration(
+            ApplicationContext context, GossipServiceRegistry registry) {
+        GossipRegistration registration = OwnInstance.withoutNode(context);
+        registry.register(registration); // so that the application can still set its status
+        return registration;
     }
 
     @Bean
     @Fallback
     @ConditionalOnMissingBean
-    GossipServiceRegistry gossipServiceRegistry(
-            GossipNode node, ObjectProvider<GossipRegistration> own) {
-        GossipServiceRegistry registry = new GossipServiceRegistry(node);
-        own.ifUnique(registry::register); // so that the application can still set its status
-        return registry;
+    GossipServiceRegistry gossipServiceRegistry(GossipNode node) {
+        return new GossipServiceRegistry(node);
+    }
+
+    /** Spring Cloud's {@code auto-registration.fail-fast} requires a bean of this type. */
+    @Bean("gossip.switchedOffAutoRegistration")
+    @Fallback
+    @ConditionalOnMissingBean
+    AutoServiceRegistration gossipSwitchedOffAutoRegistration() {
+        return new AutoServiceRegistration() {};
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -103,7 +116,7 @@ public final class GossipFallbackAutoConfiguration {
         @ConditionalOnMissingBean(name = "gossipHealthIndicator")
         @ConditionalOnEnabledHealthIndicator("gossip")
         HealthIndicator gossipHealthIndicator() {
-            return () -> Health.up().withDetail("enabled", false).build();
+            return () -> Health.unknown().withDetail("enabled", false).build();
         }
     }
 }

@@ -16,13 +16,13 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
 import org.springframework.cloud.loadbalancer.config.BlockingLoadBalancerClientAutoConfiguration;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerAutoConfiguration;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.annotation.Bean;
-import org.springframework.core.env.Environment;
 
 /**
  * Makes Spring Cloud LoadBalancer avoid instances whose recent calls failed or were slow. It also
@@ -61,8 +61,8 @@ public final class GossipLoadBalancerAutoConfiguration {
 
     @Bean("gossip.fallbackCheck")
     @ConditionalOnMissingBean
-    FallbackCheck gossipFallbackCheck(NodeLifecycle node, Environment environment) {
-        return new FallbackCheck(node, environment, FallbackCheck.PAUSE);
+    FallbackCheck gossipFallbackCheck(NodeLifecycle node, ObjectProvider<DiscoveryClient> clients) {
+        return new FallbackCheck(node, clients, FallbackCheck.PAUSE);
     }
 
     @Bean("gossip.callHeaders")

@@ -16,6 +16,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
+import org.springframework.context.aot.AbstractAotProcessor;
+import org.springframework.core.SpringProperties;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotationMetadata;
 
@@ -47,6 +49,9 @@ public final class GossipPropertiesCheckAutoConfiguration {
         @Override
         public void registerBeanDefinitions(
                 AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
+            if (!SpringProperties.getFlag(AbstractAotProcessor.AOT_PROCESSING)) {
+                return;
+            }
             registry.registerBeanDefinition(
                     "gossip.frozenSwitches",
                     BeanDefinitionBuilder.rootBeanDefinition(FrozenSwitches.class)

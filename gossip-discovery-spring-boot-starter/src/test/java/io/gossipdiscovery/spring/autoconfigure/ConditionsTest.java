@@ -16,7 +16,6 @@ import io.gossipdiscovery.spring.internal.events.LocalEvents;
 import io.gossipdiscovery.spring.internal.lane.OtherRegistryCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-import io.gossipdiscovery.spring.internal.properties.FrozenSwitches;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.UnknownPropertiesCheck;
 import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
@@ -157,7 +156,6 @@ class ConditionsTest {
                                             GossipKeySanitizerAutoConfiguration.class,
                                             UnknownPropertiesCheck.class,
                                             OtherRegistryCheck.class,
-                                            FrozenSwitches.class,
                                             GossipPropertiesCheckAutoConfiguration.class);
                         });
     }

@@ -72,6 +72,9 @@ class GatewayTest {
                         ROUTES + "[1].uri=lb://first",
                         ROUTES + "[1].predicates[0]=Path=/first/**",
                         ROUTES + "[1].order=-1",
+                        ROUTES + "[3].id=guard",
+                        ROUTES + "[3].uri=no://op",
+                        ROUTES + "[3].predicates[0]=Path=/*/secret/**",
                         ROUTES + "[2].id=similar",
                         ROUTES + "[2].uri=lb://first",
                         ROUTES + "[2].predicates[0]=Path=/firstly/**");
@@ -112,8 +115,11 @@ class GatewayTest {
                         () ->
                                 output.getAll()
                                         .contains(
-                                                "The route with-filter gets no requests for /hidden/api/**"));
-        assertThat(output).containsOnlyOnce("Give your route order: -1");
+                                                "The route with-filter misses requests for /hidden/api/**"));
+        assertThat(output)
+                .containsOnlyOnce("The route with-filter")
+                .containsOnlyOnce("The route guard misses requests for /*/secret/**")
+                .doesNotContain("The route in-front", "The route similar");
     }
 
     @Test

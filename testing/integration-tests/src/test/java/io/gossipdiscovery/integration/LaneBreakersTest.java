@@ -78,8 +78,9 @@ class LaneBreakersTest {
                         "mvc",
                         Mvc.class,
                         "spring.cloud.openfeign.circuitbreaker.enabled=true",
-                        // On Spring Boot 3, the gateway leaks a connection of Apache's pool for
-                        // each status that trips its breaker.
+                        // Spring's gateway leaks a connection of Apache's pool for each status that
+                        // trips its breaker. The property has another name on Spring Boot 3.
+                        "spring.http.clients.imperative.factory=jdk",
                         "spring.http.client.factory=jdk");
         flux =
                 start(

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.spring.grpc;
 
-import io.gossipdiscovery.spring.autoconfigure.ConditionalOnGossipDiscoveryEnabled;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -15,15 +14,18 @@ import org.springframework.core.env.Environment;
 import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
 
 /**
- * Lets the channels of Spring gRPC have a target such as {@code gossip:///orders}.
+ * Lets the channels of Spring gRPC have a target such as {@code gossip:///orders}. While gossip is
+ * switched off, such a channel can be created, but its calls fail.
  *
  * @since 0.1.0
  */
 @AutoConfiguration(
-        afterName = "io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration")
+        afterName = {
+            "io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration",
+            "io.gossipdiscovery.spring.autoconfigure.GossipFallbackAutoConfiguration"
+        })
 @ConditionalOnClass({GossipNode.class, GrpcChannelBuilderCustomizer.class})
 @ConditionalOnBean(GossipNode.class)
-@ConditionalOnGossipDiscoveryEnabled
 public final class GossipGrpcClientAutoConfiguration {
     @Bean("gossip.grpcChannelCustomizer")
     @ConditionalOnMissingBean

@@ -63,7 +63,7 @@ class SpringGrpcTest {
         // Without a node, an application does not wait for its callers.
         for (AutoCloseable each : started) {
             if (each instanceof ConfigurableApplicationContext context && context.isActive()) {
-                context.getBean(NodeLifecycle.class).close();
+                context.getBeanProvider(NodeLifecycle.class).ifAvailable(NodeLifecycle::close);
             }
             each.close();
         }
@@ -171,6 +171,17 @@ class SpringGrpcTest {
 
         assertThat(caller.getBean("earlyAnswer")).isEqualTo("a");
         assertThat(caller.getBean(GossipNode.class).discovery().registered()).isEmpty();
+    }
+
+    @Test
+    void aChannelCanBeCreatedWhileGossipIsSwitchedOff() {
+        ConfigurableApplicationContext caller =
+                start(
+                        cluster,
+                        "gossip.discovery.enabled=false",
+                        "gossip.discovery.load-balancer.fallback=http://{service}");
+
+        awaitUnavailable(orders(caller), "orders");
     }
 
     private GossipDiscovery newCluster() {

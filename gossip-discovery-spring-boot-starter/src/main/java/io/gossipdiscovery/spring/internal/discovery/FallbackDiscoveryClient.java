@@ -12,7 +12,8 @@ import java.util.List;
 
 /**
  * Answers every lookup with the fallback address while gossip is switched off. Any other discovery
- * client that knows the service takes precedence.
+ * client that knows the service takes precedence. It extends our usual client, so that applications
+ * can still inject that type.
  */
 public class FallbackDiscoveryClient extends GossipDiscoveryClient {
 

@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
+import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.node.DaemonThreads;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
@@ -10,8 +11,10 @@ import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.core.env.Environment;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
 
 import java.time.Duration;
 import java.util.Set;
@@ -38,14 +41,15 @@ public final class FallbackCheck implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(FallbackCheck.class);
 
     private final NodeLifecycle node;
-    private final Environment environment;
+    private final ObjectProvider<DiscoveryClient> clients;
     private final Duration pause;
     private final Set<String> started = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService timer = DaemonThreads.named("gossip-fallback-check");
 
-    public FallbackCheck(NodeLifecycle node, Environment environment, Duration pause) {
+    public FallbackCheck(
+            NodeLifecycle node, ObjectProvider<DiscoveryClient> clients, Duration pause) {
         this.node = node;
-        this.environment = environment;
+        this.clients = clients;
         this.pause = pause;
     }
 
@@ -62,9 +66,9 @@ public final class FallbackCheck implements AutoCloseable {
     }
 
     private void check(String service, ServiceInstance fallback, int attempt) {
-        // Fixed addresses take the place of the fallback.
-        if (environment.containsProperty(
-                "spring.cloud.discovery.client.simple.instances." + service + "[0].uri")) {
+        if (isKnownElsewhere(service)) {
+            node.runningNode()
+                    .ifPresent(it -> it.diagnostics().setFallbackUnreachable(service, false));
             return;
         }
         Result result =
@@ -90,6 +94,16 @@ public final class FallbackCheck implements AutoCloseable {
             timer.schedule(
                     () -> check(service, fallback, attempt + 1), nanos, TimeUnit.NANOSECONDS);
         }
+    }
+
+    /** Another registry or a list of fixed addresses would take the place of the fallback. */
+    private boolean isKnownElsewhere(String service) {
+        return clients.stream()
+                .filter(
+                        it ->
+                                !(it instanceof GossipDiscoveryClient
+                                        || it instanceof CompositeDiscoveryClient))
+                .anyMatch(it -> !it.getInstances(service).isEmpty());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -20,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Warns once of each written route of the WebFlux gateway that a route of the discovery locator
- * hides. With Eureka, the two never collide, because its names are in upper case.
+ * hides. With Eureka, the two do not collide by default, because its names are in upper case.
  */
 public final class ShadowedRouteWarning implements ApplicationListener<RefreshRoutesResultEvent> {
     private static final Logger log = LoggerFactory.getLogger(ShadowedRouteWarning.class);
@@ -53,19 +54,28 @@ public final class ShadowedRouteWarning implements ApplicationListener<RefreshRo
         Map<String, Route> located = new HashMap<>();
         for (Route route : inOrder) {
             for (String path : pathsOf(route)) {
-                String wholeService = path.replaceFirst("^(/[^/]*).*", "$1/**");
-                Route earlier = located.get(wholeService);
+                Route earlier = hiding(path, located);
                 if (route.getId().startsWith(prefix)) {
                     located.put(path, route);
                 } else if (earlier != null && warned.add(route.getId())) {
                     log.warn(
-                            "The route {} gets no requests for {}, and its filters do not run, because the discovery locator's route to {} comes first. Give your route order: -1.",
+                            "The route {} misses requests for {}, and its filters do not run, because the discovery locator's route to {} comes first. Give your route order: -1.",
                             route.getId(),
                             path,
                             earlier.getUri());
                 }
             }
         }
+    }
+
+    /**
+     * Returns a route of the locator that takes requests for the path. A first segment such as
+     * {@code *} or a variable stands for every service. A catch-all route is meant to come last.
+     */
+    private static @Nullable Route hiding(String path, Map<String, Route> located) {
+        return path.matches("/(\\*|\\{\\w+})/.+")
+                ? located.values().stream().findFirst().orElse(null)
+                : located.get(path.replaceFirst("^(/[^/]*).*", "$1/**"));
     }
 
     private static List<String> pathsOf(Route route) {

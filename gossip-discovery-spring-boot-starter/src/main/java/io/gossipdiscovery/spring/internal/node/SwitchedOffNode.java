@@ -9,10 +9,7 @@ import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.internal.transport.TransportListener;
 import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.gossipdiscovery.spring.spi.MonitoredInstances;
-import io.gossipdiscovery.spring.spi.StatusOverride;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +23,7 @@ import java.util.Optional;
  * created. It does not run, and knows no service.
  */
 // Not final, so that Spring AOP can create a class-based proxy if an aspect matches this bean.
-public class SwitchedOffNode
-        implements GossipNode, StatusOverride, MonitoredInstances, AutoCloseable {
+public class SwitchedOffNode implements GossipNode, AutoCloseable {
     private final String cluster;
     private @Nullable GossipDiscovery alone;
 
@@ -45,7 +41,7 @@ public class SwitchedOffNode
         return false;
     }
 
-    /** Code that insists on a node gets one without a network. Nothing of ours asks for it. */
+    /** Code that insists on a node gets one without a network. */
     @Override
     public synchronized GossipDiscovery discovery() {
         if (alone == null) {
@@ -87,17 +83,6 @@ public class SwitchedOffNode
     @Override
     public boolean isCatalogReady(@Nullable String service) {
         return true;
-    }
-
-    @Override
-    public void overrideStatus(InstanceStatus status) {}
-
-    @Override
-    public void cancelOverride() {}
-
-    @Override
-    public List<Entry> list() {
-        return List.of();
     }
 
     @Override

@@ -4,12 +4,10 @@ import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryPrope
 
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
-import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.context.EnvironmentAware;
 import org.springframework.core.env.Environment;
 
 import java.util.ArrayList;
@@ -20,7 +18,7 @@ import java.util.List;
  * those of its build. Spring evaluates the conditions of beans only in that build, so the property
  * would have no effect.
  */
-public final class FrozenSwitches implements BeanFactoryPostProcessor, EnvironmentAware {
+public final class FrozenSwitches implements BeanFactoryPostProcessor {
     /** The properties that remove beans if they are false. */
     private static final List<String> SWITCHES =
             List.of(
@@ -32,7 +30,6 @@ public final class FrozenSwitches implements BeanFactoryPostProcessor, Environme
                     "spring.cloud.service-registry.auto-registration.enabled");
 
     private final List<String> ofBuild;
-    private List<String> now = List.of();
 
     /**
      * Creates the check.
@@ -52,32 +49,25 @@ public final class FrozenSwitches implements BeanFactoryPostProcessor, Environme
         List<String> facts = new ArrayList<>();
         SWITCHES.forEach(
                 it -> facts.add(it + " is " + binder.bind(it, Boolean.class).orElse(true)));
-        // The beans for these properties do no harm without them, so only their presence counts.
-        List<String> set =
-                new ArrayList<>(
-                        BridgePorts.present(environment).isEmpty()
-                                ? List.of()
-                                : List.of(PREFIX + ".bridge"));
-        if (!LinkPropertiesCheck.present(environment).isEmpty()) {
-            set.add(PREFIX + ".sites");
-        }
+        // The following properties matter only if they are set now, because surplus beans do no
+        // harm. With gossip, the seeds add a bean, and without it, the fallback does.
         boolean isEnabled = facts.contains(PREFIX + ".enabled is true");
         String needed = isEnabled ? PREFIX + ".join.ready-seeds" : FallbackTemplate.PROPERTY;
         if (!binder.bind(needed, Bindable.listOf(String.class)).orElseGet(List::of).isEmpty()) {
-            set.add(needed);
+            facts.add(needed + " is set");
         }
-        set.forEach(it -> facts.add(it + " is set"));
+        if (!BridgePorts.present(environment).isEmpty()) {
+            facts.add(PREFIX + ".bridge is set");
+        }
+        if (!LinkPropertiesCheck.present(environment).isEmpty()) {
+            facts.add(PREFIX + ".sites is set");
+        }
         return facts;
     }
 
     @Override
-    public void setEnvironment(Environment environment) {
-        now = AotDetector.useGeneratedArtifacts() ? read(environment) : List.of();
-    }
-
-    @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-        for (String fact : now) {
+        for (String fact : read(beans.getBean(Environment.class))) {
             if (!ofBuild.contains(fact)) {
                 String[] parts = fact.split(" ", 2);
                 throw new InvalidGossipPropertyException(

@@ -112,8 +112,9 @@ public final class LeftoverProperties {
     }
 
     /**
-     * Checks a property that kept instances apart. Any cluster name is no replacement, because a
-     * developer's instance usually has that of the shared configuration.
+     * Checks a property that kept instances apart. The cluster name counts as its replacement only
+     * if it contains the old value, because a developer's instance usually has that of the shared
+     * configuration.
      */
     private void partition(String old, String usual) {
         String value = valueOf(old);

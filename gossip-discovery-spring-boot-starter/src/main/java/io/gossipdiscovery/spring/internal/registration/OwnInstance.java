@@ -11,10 +11,14 @@ import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.gossipdiscovery.spring.registration.RegistrationCustomizer;
+import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextRefreshedEvent;
@@ -85,12 +89,20 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     }
 
     /**
-     * Describes the application while gossip is switched off. It ignores the node's properties,
-     * which may be the reason for the switch.
+     * Describes the application while gossip is switched off. If our properties are invalid, which
+     * may be the reason for the switch, it uses their defaults.
      */
     public static GossipRegistration withoutNode(ApplicationContext context) {
+        try {
+            return withoutNode(context, Binder.get(context.getEnvironment()));
+        } catch (BindException | InvalidGossipPropertyException e) {
+            return withoutNode(context, new Binder(new MapConfigurationPropertySource()));
+        }
+    }
+
+    private static GossipRegistration withoutNode(ApplicationContext context, Binder binder) {
         Environment environment = context.getEnvironment();
-        GossipDiscoveryProperties properties = GossipDiscoveryProperties.current(environment);
+        var properties = binder.bindOrCreate(PREFIX, GossipDiscoveryProperties.class);
         Instance instance =
                 ApplicationInstance.create(
                         ApplicationInstance.serviceNameOrDefault(properties, environment),

@@ -15,11 +15,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.env.Environment;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -95,8 +96,8 @@ class FallbackCheckTest {
     @Configuration(proxyBeanMethods = false)
     static class QuickCheck {
         @Bean
-        FallbackCheck quickCheck(NodeLifecycle node, Environment environment) {
-            return new FallbackCheck(node, environment, Duration.ofMillis(10));
+        FallbackCheck quickCheck(NodeLifecycle node, ObjectProvider<DiscoveryClient> clients) {
+            return new FallbackCheck(node, clients, Duration.ofMillis(10));
         }
     }
 }

@@ -72,7 +72,10 @@ class SwitchedOffTest {
                         probes,
                         "gossip.discovery.enabled=false",
                         "gossip.discovery.load-balancer.fallback=http://{service}",
+                        "spring.cloud.service-registry.auto-registration.fail-fast=true",
                         "gossip.discovery.advertise.address=0.0.0.0",
+                        "gossip.discovery.registration.host=${MISSING}",
+                        "gossip.discovery.bind.port=${MISSING}",
                         "gossip.discovery.security.key-file=missing.key");
 
         Set<Class<?>> injectable = new HashSet<>();
@@ -87,15 +90,15 @@ class SwitchedOffTest {
                 it ->
                         !it.getName()
                                 .matches(
-                                        "io.gossipdiscovery.spring.(discovery|events|node|registration|spi)\\..*|.*\\.(Registration|ServiceRegistry)"));
+                                        "io.gossipdiscovery.spring.(discovery|events|node|registration)\\..*|.*\\.(Registration|ServiceRegistry)"));
         assertThat(injectable)
-                .hasSizeGreaterThanOrEqualTo(8)
+                .hasSizeGreaterThanOrEqualTo(6)
                 .allSatisfy(
                         it -> assertThat(off.getBeanNamesForType(it)).as("%s", it).isNotEmpty());
         assertThat(off.getBeanNamesForType(Lanes.class)).isEmpty();
         assertThat(off.getBean(GossipNode.class).running()).isEmpty();
         GossipDiscovery alone = off.getBean(GossipNode.class).discovery();
-        alone.joined().join();
+
         assertThat(alone.members()).hasSize(1);
         GossipRegistration registration = off.getBean(GossipRegistration.class);
         assertThat(registration.getServiceId()).isEqualTo("orders");
