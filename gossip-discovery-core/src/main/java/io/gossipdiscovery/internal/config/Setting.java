@@ -166,6 +166,10 @@ public final class Setting<T> {
     public static final Setting<Duration> FORGET_AFTER =
             between("sync.forget-after", ofHours(1), ofSeconds(10), ofDays(7));
 
+    /** The time between two reads of the key file. */
+    public static final Setting<Duration> KEY_FILE_INTERVAL =
+            between("security.key-file-interval", ofSeconds(10), ofMillis(100), ofMinutes(1));
+
     private final String name;
     private final T defaultValue;
     private final Consumer<T> check;

@@ -193,11 +193,9 @@ public final class LocalServices {
                                 shown.complete(null);
                             }
                         });
-        if (isQueued && !runtime.eventLoop().isCurrentThread()) {
+        if (isQueued && !isStuck && !runtime.eventLoop().isCurrentThread()) {
             lastShown = shown;
-            if (!isStuck) {
-                Node.await(shown);
-            }
+            Node.await(shown);
         }
     }
 

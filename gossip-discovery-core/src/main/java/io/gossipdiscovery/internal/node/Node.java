@@ -470,16 +470,23 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     }
 
     /**
-     * Waits up to {@link #WAIT_SECONDS} for the future. An interrupt ends the wait, and the
+     * Waits up to {@link #WAIT_SECONDS} for the future. An interrupt does not end the wait, and the
      * interrupt flag stays set.
      */
     static void await(CompletableFuture<Void> event) {
-        try {
-            event.get(WAIT_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
+        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
+        boolean isInterrupted = false;
+        while (!event.isDone() && endNanos - System.nanoTime() > 0) {
+            try {
+                event.get(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+            } catch (InterruptedException e) {
+                isInterrupted = true;
+            } catch (ExecutionException | TimeoutException e) {
+                // the wait is best effort, so continue anyway
+            }
+        }
+        if (isInterrupted) {
             Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException e) {
-            // the wait is best effort, so continue anyway
         }
     }
 }

@@ -1,27 +1,26 @@
 package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
+import io.gossipdiscovery.internal.common.DaemonThreads;
 
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionHandler;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
  * The threads of a node besides its event loop. All are daemons and end if they have no work. After
- * {@link #close}, they ignore tasks.
+ * {@link #close}, they ignore tasks. While no thread can be started, their tasks wait, see {@link
+ * DaemonThreads}.
  *
  * <p>Only tasks that never block share a thread, the one of {@link #background}. Anything else that
  * may block, and all code of the application, gets a thread that nothing else is waiting for. Port
  * checks are the exception, because their number grows with the size of an outage.
  */
 final class NodeExecutors {
-    private static final long IDLE_SECONDS = 10;
 
     /** Maximum time that {@link #close} waits for a running task of each executor. */
     private static final long CLOSE_MILLIS = 1_000;
@@ -32,7 +31,7 @@ final class NodeExecutors {
     private final int port;
     private final ExecutorService events;
     private final ExecutorService callbacks;
-    private final ExecutorService futures;
+    private final ThreadPoolExecutor futures;
     private final ExecutorService seeds;
     private final ScheduledThreadPoolExecutor blockingChecks;
     private final ExecutorService checkResults;
@@ -42,9 +41,10 @@ final class NodeExecutors {
     NodeExecutors(int port) {
         this.port = port;
         events = newCallbackThread("subscribers");
-        callbacks = growingPool("callbacks", new ThreadPoolExecutor.DiscardPolicy());
-        futures = growingPool("futures", (task, closed) -> task.run());
-        seeds = growingPool("seeds", new ThreadPoolExecutor.DiscardPolicy());
+        callbacks = growingPool("callbacks");
+        futures = growingPool("futures");
+        futures.setRejectedExecutionHandler((task, closed) -> task.run());
+        seeds = growingPool("seeds");
         blockingChecks = executor("gossip-checks-" + port);
         blockingChecks.setCorePoolSize(BLOCKING_CHECK_THREADS);
         checkResults = newCallbackThread("check-results");
@@ -111,9 +111,7 @@ final class NodeExecutors {
 
     /** Runs a shutdown task on its own thread, so that {@link #close} does not interrupt it. */
     void runInNewThread(Runnable task) {
-        Thread thread = new Thread(task, "gossip-close-" + port);
-        thread.setDaemon(true);
-        thread.start();
+        new DaemonThreads.Daemon(task, "gossip-close-" + port).start();
     }
 
     /** Returns whether the current thread belongs to one of this node's executors. */
@@ -147,37 +145,25 @@ final class NodeExecutors {
         ending.forEach(ExecutorService::shutdownNow);
     }
 
-    private ExecutorService growingPool(String name, RejectedExecutionHandler afterClose) {
-        return new ThreadPoolExecutor(
-                0,
-                Integer.MAX_VALUE,
-                IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new SynchronousQueue<>(),
+    private ThreadPoolExecutor growingPool(String name) {
+        return DaemonThreads.withoutQueue(
                 task -> new NodeThread(this, task, "gossip-" + name + "-" + port),
-                afterClose);
+                Integer.MAX_VALUE);
     }
 
     private ScheduledThreadPoolExecutor executor(String name) {
         ScheduledThreadPoolExecutor executor =
-                new ScheduledThreadPoolExecutor(
-                        1,
-                        task -> new NodeThread(this, task, name),
-                        new ThreadPoolExecutor.DiscardPolicy());
-        executor.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
-        executor.allowCoreThreadTimeOut(true);
-        executor.setRemoveOnCancelPolicy(true);
+                DaemonThreads.scheduler(task -> new NodeThread(this, task, name));
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         return executor;
     }
 
-    private static final class NodeThread extends Thread {
+    private static final class NodeThread extends DaemonThreads.Daemon {
         private final NodeExecutors owner;
 
         NodeThread(NodeExecutors owner, Runnable task, String name) {
             super(task, name);
             this.owner = owner;
-            setDaemon(true);
         }
     }
 }

@@ -114,11 +114,8 @@ final class PacketHandler {
         if (packet.message() instanceof Message.Replaced && members.get(source) == null) {
             // This node pinged a former member, but a different process now uses that address and
             // has replied. Drop the reply, because nothing shows that the new process is meant to
-            // join this cluster. If the former member was removed long ago, also stop pinging its
-            // address.
-            if (members.former().mayBeReused(source)) {
-                members.former().remove(source);
-            }
+            // join this cluster.
+            members.former().strangerAnswered(source);
             return null;
         }
         return packet;

@@ -222,6 +222,12 @@ public final class Swim {
         applyMemberChanges();
     }
 
+    /** Reports that a node with another key has answered at this address. */
+    public void strangerAnswered(long nowNanos, Address address) {
+        setTime(nowNanos);
+        membership.members().former().strangerAnswered(address);
+    }
+
     /** When to call {@link #advance} next, or {@link Timers#NO_DEADLINE}. */
     public long nextDeadlineNanos() {
         return context.timers().nextDeadlineNanos();

@@ -88,6 +88,7 @@ public final class EncryptedTransport implements Transport {
         public boolean packetReceived(TransportKind kind, Address from, ByteBuffer packet) {
             if (PacketCipher.isRefusal(packet)) {
                 warn(from, packet);
+                refusalReceived(from);
                 return false;
             }
             ByteBuffer decrypted = decrypt(kind, from, packet);
@@ -151,6 +152,11 @@ public final class EncryptedTransport implements Transport {
         @Override
         public void tcpChanged(Address to, TcpOutcome event) {
             listener.tcpChanged(to, event);
+        }
+
+        @Override
+        public void refusalReceived(Address from) {
+            listener.refusalReceived(from);
         }
 
         @Override

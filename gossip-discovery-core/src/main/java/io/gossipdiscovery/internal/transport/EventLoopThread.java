@@ -53,7 +53,15 @@ public final class EventLoopThread implements Executor, AutoCloseable {
     EventLoopThread(OpenSockets sockets, Counters counters) {
         this.sockets = sockets;
         this.counters = counters;
-        loop = newLoop(this::startThread, sockets);
+        try {
+            loop = newLoop(this::startThread, sockets);
+            // Netty starts the thread for the first task, which could be the task that closes the
+            // sockets. If no thread can be started, that must show before a port is opened.
+            loop.execute(() -> {});
+        } catch (RuntimeException | Error e) {
+            sockets.closeAll();
+            throw e;
+        }
     }
 
     /** Opens an event loop. Only its thread may write to the given counters. */

@@ -93,11 +93,7 @@ public final class PortProbe extends SimpleChannelInboundHandler<Object> {
         boolean isLiteral = NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
         Executor executor =
                 isLiteral && !mayProxySelectorBlock() ? Runnable::run : threads.blocking;
-        try {
-            executor.execute(() -> lookUp(isBehindProxy, timeout));
-        } catch (OutOfMemoryError e) { // no thread can start now
-            end(Result.LOCAL_ERROR, null);
-        }
+        executor.execute(() -> lookUp(isBehindProxy, timeout));
     }
 
     private void lookUp(BooleanSupplier isBehindProxy, Duration timeout) {

@@ -173,6 +173,11 @@ public final class ProtocolDriver implements TransportListener {
     }
 
     @Override
+    public void refusalReceived(Address from) {
+        handle(now -> swim.strangerAnswered(now, from));
+    }
+
+    @Override
     public void packetRejected(Address from, DropReason reason) {
         handle(now -> listeners.notify(l -> l.packetRejected(from, reason)));
     }

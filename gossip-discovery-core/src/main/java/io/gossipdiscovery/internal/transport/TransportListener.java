@@ -26,6 +26,12 @@ public interface TransportListener {
     /** Handles a read-only client's request for cluster state. Returns the response packets. */
     List<ByteBuffer> readOnlyRequestReceived(Address from, ByteBuffer request);
 
+    /**
+     * The node at this address says that it cannot decrypt the packets of this node. Anybody can
+     * forge that.
+     */
+    void refusalReceived(Address from);
+
     /** A packet was dropped before the protocol saw it. */
     void packetRejected(Address from, DropReason reason);
 }

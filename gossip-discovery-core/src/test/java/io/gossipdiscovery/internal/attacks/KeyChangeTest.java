@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.Setting;
 import io.gossipdiscovery.internal.node.Nodes;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.Await;
@@ -51,6 +52,7 @@ class KeyChangeTest {
     /** Long enough that a busy machine causes no suspicion. */
     private static final NodeConfig CONFIG =
             NodeConfig.local()
+                    .with(Setting.KEY_FILE_INTERVAL, Duration.ofMillis(200))
                     .with(PROBE_INTERVAL, Duration.ofSeconds(1))
                     .with(PROBE_TIMEOUT, Duration.ofMillis(300));
 

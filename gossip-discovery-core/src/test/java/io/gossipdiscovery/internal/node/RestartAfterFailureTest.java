@@ -7,10 +7,13 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.Await;
+import io.gossipdiscovery.internal.transport.EventLoopThread;
+import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.messaging.QueryResponses;
 import io.gossipdiscovery.messaging.UserEvent;
+import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -18,7 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -110,6 +115,97 @@ class RestartAfterFailureTest {
         assertThat(node.isRunning()).isFalse();
     }
 
+    /**
+     * Each node has a shortage of its own, which begins with another thread or socket of its
+     * restart, and strikes once or three times.
+     */
+    @Test
+    void aShortageAtAnyStepOfARestartLeavesAWorkingNode() {
+        List<Starved> all = new ArrayList<>();
+        for (int step = 0; step < 4; step++) {
+            all.add(new Starved(step, 1));
+            all.add(new Starved(step, 3));
+        }
+        all.forEach(it -> Nodes.awaitListed(it.node, "stock", "1"));
+        all.forEach(it -> Nodes.awaitStatus(peer, it.first.address(), MemberStatus.ALIVE));
+
+        all.forEach(it -> it.steps.set(0));
+        peer.messaging().publish("fail", NOTHING);
+
+        for (Starved it : all) {
+            Await.until(
+                    "the node restarts at its port after a shortage from step " + it.firstStep,
+                    () ->
+                            !it.node.self().equals(it.first)
+                                    && it.node.diagnostics().failure().isEmpty(),
+                    it.node.diagnostics()::failure);
+            assertThat(it.steps.getAndSet(Integer.MIN_VALUE))
+                    .isGreaterThan(Math.min(2, it.firstStep));
+        }
+        peer.register(Nodes.instance("prices", "1"));
+        for (Starved it : all) {
+            Await.until("its watcher learns of a change", () -> it.watched.contains("prices"));
+            assertThat(it.node.self().address()).isEqualTo(it.first.address());
+            it.node.close();
+            String suffix = "-" + it.first.address().port();
+            Await.until(
+                    "no thread is left",
+                    () ->
+                            Thread.getAllStackTraces().keySet().stream()
+                                    .noneMatch(
+                                            thread ->
+                                                    thread.getName().endsWith(suffix)
+                                                            || thread.getName().equals("gossip")));
+        }
+    }
+
+    /** A node with a single port, whose threads and sockets cannot be created for some steps. */
+    private final class Starved extends InheritableThreadLocal<Boolean> {
+        final AtomicInteger steps = new AtomicInteger(Integer.MIN_VALUE);
+        final int firstStep;
+        final int count;
+        final GossipDiscovery node;
+        final NodeId first;
+        volatile List<String> watched = List.of();
+        private volatile int port;
+
+        Starved(int firstStep, int count) {
+            this.firstStep = firstStep;
+            this.count = count;
+            set(true); // all threads of the node inherit this value
+            node = start(this::bind);
+            remove();
+            first = node.self();
+            node.watch(catalog -> watched = catalog.services());
+        }
+
+        /** The JDK calls this when a thread of the node creates another thread. */
+        @Override
+        protected Boolean childValue(Boolean value) {
+            if (fails()) {
+                throw new OutOfMemoryError("unable to create native thread");
+            }
+            return value;
+        }
+
+        private Transport bind(EventLoopThread loop, InetAddress ip, int any) throws IOException {
+            if (fails()) {
+                throw new IOException("Too many open files");
+            }
+            Transport transport = Network.SOCKETS.bind(loop, ip, port);
+            port = transport.port();
+            if (fails()) {
+                throw new OutOfMemoryError("Java heap space");
+            }
+            return transport;
+        }
+
+        private boolean fails() {
+            int step = steps.getAndIncrement();
+            return step >= firstStep && step < firstStep + count;
+        }
+    }
+
     private void fail() {
         long failures = node.diagnostics().counters().get("failures");
         node.messaging().publish("fail", NOTHING);
@@ -126,6 +222,10 @@ class RestartAfterFailureTest {
                     }
                     return Network.SOCKETS.bind(loop, ip, port);
                 };
+        return start(network);
+    }
+
+    private GossipDiscovery start(Network network) {
         SwimListener failing =
                 new SwimListener() {
                     @Override

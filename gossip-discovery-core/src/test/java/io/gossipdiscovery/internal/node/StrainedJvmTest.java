@@ -6,10 +6,21 @@ import io.gossipdiscovery.config.StartFailedException;
 import io.gossipdiscovery.config.StartFailedException.Reason;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.Setting;
+import io.gossipdiscovery.internal.swim.message.Message;
+import io.gossipdiscovery.internal.swim.message.PacketWriter;
+import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.Frame;
 import io.gossipdiscovery.internal.transport.NeedsSeveralAddresses;
+import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
+import io.gossipdiscovery.internal.transport.encryption.KeyRing;
+import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
+import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.NodeId;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,8 +30,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.Closeable;
+import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.ref.Reference;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -32,9 +46,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** The application uses up something that the whole JVM shares. Each test has a JVM of its own. */
 @Tag("slow")
@@ -87,6 +106,38 @@ class StrainedJvmTest {
     void aStartWithoutFileDescriptorsSaysSo() throws Exception {
         List<String> limited = List.of("sh", "-c", "ulimit -n 256 && exec \"$@\"", "sh");
         run(limited, FewFiles.class, "-Xmx32m", nodes.start());
+    }
+
+    @Test
+    @Tag("linux")
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "The test relies on the ulimit of Linux")
+    void aRestartSurvivesAShortageOfFileDescriptorsAtEachStep() throws Exception {
+        List<String> limited = List.of("sh", "-c", "ulimit -n 256 && exec \"$@\"", "sh");
+        run(limited, RestartWithFewFiles.class, "-Xmx32m", nodes.start());
+    }
+
+    /** A limit of processes would not apply to root, so the stacks fill the address space. */
+    @Test
+    @Tag("linux")
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "The test relies on the ulimit of Linux")
+    void aNodeSurvivesARealLimitOfThreads() throws Exception {
+        RunningNode peer = nodes.start();
+        peer.messaging().subscribe("starved", any -> peer.register(Nodes.instance("new", "1")));
+        String limit =
+                "ulimit -v 12000000 && MALLOC_ARENA_MAX=1 JDK_JAVA_OPTIONS=-Xss256m exec \"$@\"";
+        run(List.of("sh", "-c", limit, "sh"), FewThreads.class, "-Xmx32m", peer);
+    }
+
+    @Test
+    void theSessionsOfManyPodsNeedAtMostEightMegabytes() throws Exception {
+        run(ManySessions.class, "-Xmx64m", nodes.start());
+    }
+
+    @Test
+    @Tag("release")
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "The test counts the files in /proc")
+    void podsThatHaveGoneLeaveNoThreadNoFileAndLittleHeap() throws Exception {
+        run(Churn.class, "-Xmx64m", nodes.start());
     }
 
     private void run(Class<?> main, String option, RunningNode seed) throws Exception {
@@ -263,6 +314,228 @@ class StrainedJvmTest {
                         return !node.select(service).entries().isEmpty();
                     },
                     node::members);
+        }
+    }
+
+    private static long usedHeap() {
+        System.gc();
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    }
+
+    private static int openFiles() {
+        return new File("/proc/self/fd").list().length;
+    }
+
+    private static List<String> gossipThreads() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .map(Thread::getName)
+                .filter(it -> it.startsWith("gossip"))
+                .toList();
+    }
+
+    /** Waits until only the event loop and the supervisor of each node are left. */
+    private static void awaitIdleThreadsEnded(int nodes) {
+        Await.until(
+                "the idle threads end",
+                () -> gossipThreads().size() == 2 * nodes,
+                StrainedJvmTest::gossipThreads);
+    }
+
+    static final class FewThreads {
+        public static void main(String[] arguments) throws Exception {
+            RunningNode node = start(arguments[0]);
+            NodeId first = node.self();
+            Set<String> watched = ConcurrentHashMap.newKeySet();
+            node.watch(catalog -> watched.addAll(catalog.services()));
+            node.joined().get(30, TimeUnit.SECONDS);
+            awaitIdleThreadsEnded(1);
+
+            // The reserve leaves the JVM room for its own needs, but not for another stack.
+            Semaphore reserved = new Semaphore(0);
+            Thread reserve = occupy(reserved, 64);
+            Semaphore shortage = new Semaphore(0);
+            fill(shortage, 128);
+            reserved.release();
+            reserve.join();
+            fill(shortage, 256);
+
+            node.messaging().publish("starved", new byte[0]);
+            Nodes.awaitListed(node, "new", "1");
+            assertThat(watched).isEmpty();
+
+            shortage.release(1_000);
+            Await.until("the watcher catches up", () -> watched.contains("new"));
+            assertThat(node.self()).as("without a restart").isEqualTo(first);
+            assertThat(node.diagnostics().counters()).containsEntry("failures", 0L);
+        }
+
+        private static void fill(Semaphore end, long megabytes) {
+            try {
+                while (true) {
+                    occupy(end, megabytes);
+                }
+            } catch (OutOfMemoryError e) {
+                // the limit is reached
+            }
+        }
+
+        private static Thread occupy(Semaphore end, long megabytes) {
+            Thread thread =
+                    new Thread(null, end::acquireUninterruptibly, "filler", megabytes << 20);
+            thread.setDaemon(true);
+            thread.start();
+            return thread;
+        }
+    }
+
+    /** Uses all file descriptors during a restart, and frees one after each attempt. */
+    static final class RestartWithFewFiles {
+        private static volatile boolean mayBind = true;
+        private static volatile Thread supervisor;
+
+        public static void main(String[] arguments) throws Exception {
+            Network network =
+                    (loop, ip, port) -> {
+                        if (!mayBind) {
+                            supervisor = Thread.currentThread();
+                            throw new IOException("a test");
+                        }
+                        return Network.SOCKETS.bind(loop, ip, port);
+                    };
+            SwimListener failing =
+                    new SwimListener() {
+                        @Override
+                        public void eventReceived(UserEvent event) {
+                            throw new OutOfMemoryError("a test");
+                        }
+                    };
+            NodeConfig config =
+                    NodeConfig.local().cluster("test").bind("127.0.0.1", 0).seeds(List.of());
+            RunningNode node = RunningNode.start(config, List.of(), network, failing);
+            NodeId first = node.self();
+            ManagementFactory.getThreadMXBean().getThreadCount(); // opens the JDK's libraries
+            int before = openFiles();
+            mayBind = false;
+            node.messaging().publish("fail", new byte[0]);
+            Await.until("a restart has failed", () -> supervisor != null);
+            awaitAttempt();
+
+            List<Closeable> files = new ArrayList<>();
+            try {
+                while (true) {
+                    files.add(new FileInputStream("/dev/null"));
+                }
+            } catch (IOException e) {
+                mayBind = true;
+            }
+            int attempts = 0;
+            for (; node.diagnostics().failure().isPresent(); attempts++) {
+                files.remove(0).close();
+                awaitAttempt();
+            }
+            for (Closeable file : files) {
+                file.close();
+            }
+
+            assertThat(attempts).isGreaterThan(2);
+            node.register(Nodes.instance("strained", "1"));
+            Await.until("it has a new id", () -> !node.self().equals(first));
+            assertThat(node.self().address()).isEqualTo(first.address());
+            Await.until("no file is left open", () -> openFiles() <= before);
+            assertThat(new NodeClient(config).members(first.address())).isNotNull();
+        }
+
+        /** Waits until the supervisor has ended its present pause, and has begun the next one. */
+        private static void awaitAttempt() {
+            LongSupplier pauses =
+                    () ->
+                            ManagementFactory.getThreadMXBean()
+                                    .getThreadInfo(supervisor.getId())
+                                    .getWaitedCount();
+            Await.until("it pauses", RestartWithFewFiles::isPausing);
+            long before = pauses.getAsLong();
+            Await.until("it pauses again", () -> pauses.getAsLong() > before && isPausing());
+        }
+
+        private static boolean isPausing() {
+            return Stream.of(supervisor.getStackTrace())
+                    .anyMatch(it -> it.getMethodName().equals("parkNanos"));
+        }
+    }
+
+    static final class ManySessions {
+        public static void main(String[] arguments) {
+            KeyRing keys = KeyRing.parse(List.of(EncryptionKey.generate()), "test");
+            Random random = new Random(1);
+            PacketCipher receiver = new PacketCipher("test", keys, random);
+            long before = usedHeap();
+            for (int pod = 0; pod < 20_000; pod++) {
+                PacketCipher sender = new PacketCipher("test", keys, random);
+                Address address = Address.of("10.0." + pod / 250 + "." + pod % 250, 7946);
+                for (TransportKind kind : TransportKind.values()) {
+                    PacketWriter writer = new PacketWriter("test", 1400);
+                    writer.begin(new NodeId(address, 1), 1, new Message.Ping(1, 2, 0));
+                    receiver.decrypt(kind, sender.encrypt(kind, writer.finish()));
+                }
+            }
+            assertThat(usedHeap() - before).isLessThan(8_000_000);
+            Reference.reachabilityFence(receiver);
+        }
+    }
+
+    /** Every other pod leaves, and the rest is killed. */
+    static final class Churn {
+        private static final int PODS = 100;
+        private static final int STAYING = 3;
+
+        /** The bounded tables of sessions, former members and history are still filling. */
+        private static final int BYTES_PER_POD = 4_096;
+
+        private static final NodeConfig CONFIG =
+                NodeConfig.local()
+                        .cluster("churn")
+                        .bind("127.0.0.1", 0)
+                        .security(
+                                NodeConfig.lan()
+                                        .security()
+                                        .withKeys(List.of(EncryptionKey.generate())))
+                        .with(Setting.FORGET_AFTER, Duration.ofSeconds(10));
+
+        public static void main(String[] arguments) {
+            RunningNode node = RunningNode.start(CONFIG.seeds(List.of()));
+            for (int i = 1; i < STAYING; i++) {
+                RunningNode.start(CONFIG.seeds(node.self().address().toString()));
+            }
+            node.watch(catalog -> {});
+            batch(node);
+            long heap = usedHeap();
+            int files = openFiles();
+
+            batch(node);
+
+            Await.until("no file is left open", () -> openFiles() <= files);
+            long growth = usedHeap() - heap;
+            assertThat(growth).isLessThan(STAYING * PODS * BYTES_PER_POD);
+        }
+
+        private static void batch(RunningNode node) {
+            for (int i = 0; i < PODS; i++) {
+                RunningNode pod = RunningNode.start(CONFIG.seeds(node.self().address().toString()));
+                String id = "pod-" + pod.self().generation();
+                pod.register(Instance.of("orders", id, "127.0.0.1", pod.self().address().port()));
+                Await.until("the pod is listed", () -> Nodes.ids(node, "orders").contains(id));
+                if (i % 2 == 0) {
+                    pod.leave(Duration.ofMillis(100)).join();
+                }
+                pod.close();
+                node.checkNow(pod.self().address());
+                Await.until("the pod is gone", () -> node.select("orders").entries().isEmpty());
+            }
+            Await.until(
+                    "the pods are forgotten",
+                    () -> node.members().size() == STAYING,
+                    node::members);
+            awaitIdleThreadsEnded(STAYING);
         }
     }
 }

@@ -57,5 +57,12 @@ class EncryptedTransportTest {
 
         end.send(TransportKind.TCP, address, new byte[] {'G', 'D', 0});
         Await.until("the node is logged", () -> warnings.size() == 1);
+
+        assertThat(end.strangers).isEmpty();
+        end.send(
+                TransportKind.UDP,
+                address,
+                new PacketCipher("other", keys, new SecureRandom()).refusal().array());
+        Await.until("a refusal is passed on", () -> end.strangers.contains(end.address));
     }
 }

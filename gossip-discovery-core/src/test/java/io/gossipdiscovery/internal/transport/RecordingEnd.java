@@ -23,6 +23,7 @@ final class RecordingEnd implements TransportListener {
     final List<Address> delivered = new CopyOnWriteArrayList<>();
     final List<Address> refused = new CopyOnWriteArrayList<>();
     final List<Address> broken = new CopyOnWriteArrayList<>();
+    final List<Address> strangers = new CopyOnWriteArrayList<>();
     final Transport transport;
     final Address address;
 
@@ -98,6 +99,11 @@ final class RecordingEnd implements TransportListener {
     @Override
     public List<ByteBuffer> readOnlyRequestReceived(Address from, ByteBuffer request) {
         return Collections.nCopies(viewPackets, request);
+    }
+
+    @Override
+    public void refusalReceived(Address from) {
+        strangers.add(from);
     }
 
     @Override

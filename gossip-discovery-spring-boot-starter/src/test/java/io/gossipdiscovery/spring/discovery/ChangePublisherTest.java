@@ -84,29 +84,30 @@ class ChangePublisherTest {
     }
 
     @Test
-    void eachChangeHasAHeartbeatWithANewValue() {
+    void aServiceGetsAHeartbeatWithANewValueAsSoonAsItHasAnInstance() {
+        register(CART.withStatus(InstanceStatus.STARTING));
         register(CART);
-        await().atMost(LIMIT).until(() -> services().size() == 1);
         awaitHeartbeats(2);
-        int before = heartbeats().size();
-        register(CART.withVersion("2"));
-        await().atMost(LIMIT).until(() -> heartbeats().size() > before);
+        register(Instance.of("stock", "stock-1", "127.0.0.1", 8081));
+        awaitHeartbeats(3);
 
         assertThat(heartbeats()).doesNotHaveDuplicates();
     }
 
     @Test
-    void withoutAChangeThereIsNoEvent() {
+    void aRolloutCausesAnEventForEachChangeButNoHeartbeat() {
         register(CART);
         await().atMost(LIMIT).until(() -> services().size() == 1);
         awaitHeartbeats(2);
-        int before = heartbeats().size();
 
-        register(CART);
-        register(CART.withVersion("2"));
-        await().atMost(LIMIT).until(() -> services().size() == 2);
+        for (int version = 2; version <= 10; version++) {
+            int expected = version;
+            register(CART.withVersion("" + version));
+            register(CART.withVersion("" + version));
+            await().atMost(LIMIT).until(() -> services().size() == expected);
+        }
 
-        await().atMost(LIMIT).until(() -> heartbeats().size() == before + 1);
+        assertThat(heartbeats()).hasSizeLessThanOrEqualTo(3); // a pause may have ended
     }
 
     @Test
@@ -134,8 +135,7 @@ class ChangePublisherTest {
         await().atMost(LIMIT).until(() -> services().size() == 1);
         awaitHeartbeats(2);
 
-        register(CART);
-
+        register(Instance.of("stock", "stock-1", "127.0.0.1", 8081));
         awaitHeartbeats(3);
     }
 

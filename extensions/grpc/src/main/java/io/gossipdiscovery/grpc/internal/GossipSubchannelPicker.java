@@ -5,6 +5,7 @@ import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.BalancerEvent;
 import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.grpc.ClientStreamTracer;
 import io.grpc.Context;
 import io.grpc.Deadline;
@@ -17,7 +18,6 @@ import io.grpc.Status;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -27,7 +27,7 @@ import java.util.function.LongSupplier;
  * each call, and reports the call's outcome back to it. Thread-safe.
  */
 final class GossipSubchannelPicker extends SubchannelPicker {
-    private static final Logger log = LoggerFactory.getLogger(GossipSubchannelPicker.class);
+    private static final Logger log = BackgroundLog.getLogger(GossipSubchannelPicker.class);
 
     private final Balancer<Server> unaryCalls;
     private final Balancer<Server> streams;

@@ -26,8 +26,8 @@ public final class SerialExecutor implements Executor {
     @Override
     public synchronized void execute(Runnable task) {
         if (!isRunning) {
-            // Submit to the pool before changing any state, because this throws if no thread can be
-            // started.
+            // Submit to the pool before changing any state, because this throws if the heap is
+            // full.
             pool.execute(this::runTasks);
             isRunning = true;
         }

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.internal.node.supervisor;
 
 import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.common.DaemonThreads;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
 
 import org.slf4j.Logger;
@@ -18,8 +19,9 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class Supervisor {
     /**
-     * Time between two checks of whether the event loop is stuck. A fatal error wakes the
-     * supervisor immediately, regardless of this interval.
+     * Time between two checks of whether the event loop is stuck, and between two attempts to start
+     * the threads that wait. A fatal error wakes the supervisor immediately, regardless of this
+     * interval.
      */
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -135,6 +137,7 @@ public final class Supervisor {
                     // set.
                     Thread.interrupted();
                     checkProgress();
+                    DaemonThreads.startWaiting();
                 } else {
                     restart();
                 }

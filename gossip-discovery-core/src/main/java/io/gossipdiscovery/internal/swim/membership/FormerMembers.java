@@ -43,6 +43,17 @@ public final class FormerMembers {
         byAddress.remove(address);
     }
 
+    /**
+     * Forgets the former member at an address where another process answers, but only if the
+     * address {@linkplain #mayBeReused may be reused}. Until then, the answer could come from a
+     * member whose key is being changed, or be forged in order to prolong a partition.
+     */
+    public void strangerAnswered(Address address) {
+        if (mayBeReused(address)) {
+            remove(address);
+        }
+    }
+
     public boolean isEmpty() {
         return byAddress.isEmpty();
     }

@@ -5,6 +5,7 @@ import io.gossipdiscovery.internal.common.SecretFile;
 import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityConfig;
+import io.gossipdiscovery.internal.config.Setting;
 
 import org.slf4j.Logger;
 
@@ -16,9 +17,7 @@ import java.util.concurrent.TimeUnit;
 public final class KeySource {
     private static final Logger log = BackgroundLog.getLogger(KeySource.class);
 
-    /** Interval for polling the key file for changes. */
-    private static final long INTERVAL_SECONDS = 1;
-
+    private final long intervalNanos;
     private final SecurityConfig config;
     private final String cluster;
     private final BindConfig bind;
@@ -30,6 +29,7 @@ public final class KeySource {
         this.config = config.security();
         this.cluster = config.cluster();
         this.bind = config.bind();
+        this.intervalNanos = config.nanos(Setting.KEY_FILE_INTERVAL);
         file = new SecretFile(this.config.keyFile(), place(), IllegalArgumentException::new);
     }
 
@@ -111,7 +111,7 @@ public final class KeySource {
         }
         if (!config.keyFile().isBlank()) {
             executor.scheduleWithFixedDelay(
-                    () -> update(cipher), INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
+                    () -> update(cipher), intervalNanos, intervalNanos, TimeUnit.NANOSECONDS);
         }
     }
 

@@ -60,10 +60,11 @@ public final class PacketCipher {
     private static final int TAG_BYTES = 12;
 
     /**
-     * Maximum number of remembered senders. Beyond it, the one that was silent longest is
-     * forgotten, and replays of its old packets are no longer detected.
+     * Maximum number of remembered sessions, of which each process has two. Beyond it, the one that
+     * was silent longest is forgotten, and replays of its old packets are no longer detected. That
+     * many need less than 8 MB.
      */
-    private static final int MAX_SENDERS = 1 << 17;
+    private static final int MAX_SENDERS = 15_000;
 
     private final PacketPrefix prefix;
     private final Nonces nonces;

@@ -111,12 +111,17 @@ public final class Seeds implements SeedSource {
     public void resolve(Executor executor, Consumer<List<Address>> found) {
         report(found);
         for (Source source : sources) {
-            if (!source.isLiteral() && !source.isLookingUp.get()) {
-                executor.execute(
-                        () -> {
-                            source.lookUpUnlessBusy();
-                            report(found);
-                        });
+            if (!source.isLiteral() && source.isLookingUp.compareAndSet(false, true)) {
+                try {
+                    executor.execute(
+                            () -> {
+                                source.lookUp();
+                                report(found);
+                            });
+                } catch (RuntimeException | Error e) {
+                    source.isLookingUp.set(false);
+                    throw e;
+                }
             }
         }
     }
@@ -180,7 +185,7 @@ public final class Seeds implements SeedSource {
             this.source = source;
             answer = new SeedLookup(source.toString(), List.of(), "no answer yet");
             if (isLiteral()) {
-                lookUpUnlessBusy();
+                lookUp();
             }
         }
 
@@ -188,18 +193,7 @@ public final class Seeds implements SeedSource {
             return source instanceof HostSeed host && host.isLiteral();
         }
 
-        void lookUpUnlessBusy() {
-            if (isLookingUp.compareAndSet(false, true)) {
-                try {
-                    lookUp();
-                } finally {
-                    hasAnswered = true;
-                    isLookingUp.set(false);
-                }
-            }
-        }
-
-        private void lookUp() {
+        void lookUp() {
             try {
                 answer = new SeedLookup(answer.source(), List.copyOf(source.resolve()), "");
                 if (isFailing) {
@@ -216,6 +210,9 @@ public final class Seeds implements SeedSource {
                     log.warn("Cannot look up seed {}: {}", source, failure);
                 }
                 isFailing = true;
+            } finally {
+                hasAnswered = true;
+                isLookingUp.set(false);
             }
         }
     }

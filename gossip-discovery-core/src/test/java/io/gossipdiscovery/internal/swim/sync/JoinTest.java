@@ -5,6 +5,8 @@ import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.Setting;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
@@ -15,6 +17,7 @@ import io.gossipdiscovery.model.NodeId;
 
 import org.junit.jupiter.api.Test;
 
+import java.time.Duration;
 import java.util.List;
 
 /** A node joins the cluster, registers its first instance, and looks for missing nodes. */
@@ -62,6 +65,32 @@ class JoinTest {
         assertThat(searched(joined, 60_000)).isEmpty();
         joined.declareDead(lost, SEED);
         assertThat(searched(joined, 2_500)).containsOnly(lost.address());
+    }
+
+    @Test
+    void aStrangerEndsTheSearchAtAnAddressOnlyOnceItMayBeReused() {
+        NodeId taken = nodeId(3, 100);
+        NodeId silent = nodeId(4, 100);
+        NodeConfig config = NodeConfig.lan().with(Setting.FORGET_AFTER, Duration.ofSeconds(100));
+        TestNode joined = TestNode.withMembers(config, SEED, taken, silent);
+        Address seed = nodeId(5, 100).address();
+        joined.swim.setSeeds(joined.now, List.of(seed));
+        joined.declareDead(taken, SEED);
+        joined.declareDead(silent, SEED);
+
+        joined.runWithReplies(110_000);
+        joined.swim.strangerAnswered(joined.now, taken.address());
+        joined.run(100_000);
+        assertThat(joined.sent).map(TestNode.Sent::to).contains(taken.address());
+
+        joined.swim.strangerAnswered(joined.now, taken.address());
+        joined.swim.strangerAnswered(joined.now, seed);
+        joined.sent.clear();
+        joined.run(600_000);
+        assertThat(joined.sent)
+                .map(TestNode.Sent::to)
+                .contains(silent.address(), seed)
+                .doesNotContain(taken.address());
     }
 
     /** Lets time pass. Returns the addresses at which the node looks for missing nodes. */

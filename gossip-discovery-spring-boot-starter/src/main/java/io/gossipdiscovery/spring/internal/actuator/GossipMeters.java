@@ -94,9 +94,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         update();
     }
 
-    /**
-     * Updates the meters on each heartbeat event, which is published whenever the catalog changes.
-     */
+    /** A node that has started or restarted causes a heartbeat event at once. */
     @Override
     public void onApplicationEvent(HeartbeatEvent event) {
         update();
@@ -107,11 +105,10 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         node.runningNode()
                 .filter(it -> watched.getAndSet(it) != it)
                 .ifPresent(
-                        it ->
-                                it.watch(
-                                        it.diagnostics()::problems,
-                                        this::bindFailing,
-                                        Runnable::run));
+                        it -> {
+                            it.watch(it.diagnostics()::problems, this::bindFailing, Runnable::run);
+                            it.watch(catalog -> sites.forEach(meters -> meters.update(called)));
+                        });
     }
 
     /**

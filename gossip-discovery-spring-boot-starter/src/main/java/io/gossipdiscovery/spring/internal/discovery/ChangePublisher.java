@@ -6,6 +6,7 @@ import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.common.DaemonThreads;
 import io.gossipdiscovery.internal.common.ListChange;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
@@ -13,7 +14,6 @@ import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.spring.discovery.MemberChangedEvent;
 import io.gossipdiscovery.spring.discovery.ServiceInstancesChangedEvent;
 import io.gossipdiscovery.spring.discovery.SiteChangedEvent;
-import io.gossipdiscovery.spring.internal.node.DaemonThreads;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.slf4j.Logger;
@@ -31,7 +31,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /**
  * Publishes application events when members or services change: {@link MemberChangedEvent}, {@link
@@ -39,7 +42,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * HeartbeatEvent}, which refreshes the routes of gateways.
  *
  * <p>The listeners of our own events run sequentially on a dedicated thread, so a slow one delays
- * later events. The {@code HeartbeatEvent} is published separately, and is not delayed.
+ * later events. The {@code HeartbeatEvent} is published on other threads, as often as {@link
+ * HeartbeatThrottle} allows.
  */
 public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
     private static final Logger log = BackgroundLog.getLogger(ChangePublisher.class);
@@ -80,13 +84,25 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
                     running.watch(
                             running::members, current -> membersChanged(self, current), thread));
             subscriptions.add(running.watch(running::catalog, this::catalogChanged, thread));
-            subscriptions.add(
-                    running.watch(
-                            catalog ->
-                                    publish(
-                                            new HeartbeatEvent(
-                                                    this, heartbeats.incrementAndGet()))));
+            ScheduledExecutorService timer = DaemonThreads.named("gossip-heartbeat");
+            HeartbeatThrottle throttle =
+                    new HeartbeatThrottle(
+                            () -> servicesWithInstances(running.catalog()),
+                            task ->
+                                    timer.schedule(
+                                            task,
+                                            HeartbeatThrottle.PAUSE_SECONDS,
+                                            TimeUnit.SECONDS),
+                            () -> publish(new HeartbeatEvent(this, heartbeats.incrementAndGet())));
+            subscriptions.add(running.watch(any -> throttle.changed()));
+            subscriptions.add(timer::shutdownNow);
         }
+    }
+
+    private Set<String> servicesWithInstances(Catalog latest) {
+        return latest.services().stream()
+                .filter(it -> !router.select(latest, it).entries().isEmpty())
+                .collect(Collectors.toSet());
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.gossipdiscovery.internal.balancer.CheckRequest;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
+import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.internal.report.HistoryEntry.Kind;
@@ -17,7 +18,6 @@ import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 import java.time.Instant;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * Thread-safe.
  */
 public final class BalancerNodeAdapter {
-    private static final Logger log = LoggerFactory.getLogger(BalancerNodeAdapter.class);
+    private static final Logger log = BackgroundLog.getLogger(BalancerNodeAdapter.class);
 
     /** The minimum time between two node probes that are triggered by timed-out calls. */
     private static final long PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -2,9 +2,9 @@ package io.gossipdiscovery.spring.internal.registration;
 
 import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
 
+import io.gossipdiscovery.internal.common.DaemonThreads;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.spring.internal.node.DaemonThreads;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.OldRegistryOptOutCheck;
 import io.gossipdiscovery.spring.internal.properties.RegistrationProperties.InitialStatus;

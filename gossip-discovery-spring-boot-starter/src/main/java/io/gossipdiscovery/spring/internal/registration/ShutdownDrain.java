@@ -1,10 +1,10 @@
 package io.gossipdiscovery.spring.internal.registration;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.common.DaemonThreads;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Visibility;
-import io.gossipdiscovery.spring.internal.node.DaemonThreads;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.RegisteredServer;

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.spring.internal.registration;
 
 import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.common.DaemonThreads;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.spring.internal.node.DaemonThreads;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -99,7 +99,8 @@ public abstract class StatusCheck implements SmartLifecycle {
      */
     private final class Run {
         private final ExecutorService checker =
-                DaemonThreads.withoutQueue("gossip-status-check", MAX_HANGING);
+                DaemonThreads.withoutQueue(
+                        task -> new DaemonThreads.Daemon(task, "gossip-status-check"), MAX_HANGING);
         private final ScheduledExecutorService timer = DaemonThreads.named("gossip-status-timer");
         private final CountDownLatch firstResult = new CountDownLatch(1);
         private final HealthStatusTracker results = new HealthStatusTracker(interval.toSeconds());

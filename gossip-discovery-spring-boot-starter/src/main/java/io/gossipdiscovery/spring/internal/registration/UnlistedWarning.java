@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.registration;
 
-import io.gossipdiscovery.spring.internal.node.DaemonThreads;
+import io.gossipdiscovery.internal.common.DaemonThreads;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
 
 import org.slf4j.Logger;

@@ -4,6 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+
+import com.sun.net.httpserver.HttpServer;
+
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.Instance;
@@ -24,6 +31,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.DefaultRequestContext;
@@ -36,12 +44,14 @@ import org.springframework.context.ConfigurableApplicationContext;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
 import java.net.http.HttpConnectTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -109,6 +119,56 @@ class FailedCallsTest {
 
         assertThat(failedOf(resending, caller)).isZero();
         awaitEjected(resending, 0);
+    }
+
+    @Test
+    void anEjectedInstanceReturnsWhileTheLogIsBlocked() throws Exception {
+        CompletableFuture<Void> unblock = new CompletableFuture<>();
+        AppenderBase<ILoggingEvent> blocked =
+                new AppenderBase<>() {
+                    @Override
+                    protected void append(ILoggingEvent event) {
+                        unblock.join();
+                    }
+                };
+        blocked.start();
+        Logger log = (Logger) LoggerFactory.getLogger(BalancerNodeAdapter.class);
+        log.setLevel(Level.INFO);
+        log.addAppender(blocked);
+        try {
+            providers.get(0).stopServing();
+            Future<?> calls =
+                    CompletableFuture.runAsync(() -> failedOf(resending, Caller.REST_CLIENT));
+            await().atMost(LIMIT).until(calls::isDone);
+            awaitEjected(resending, 0);
+
+            HttpServer again =
+                    HttpServer.create(
+                            new InetSocketAddress("127.0.0.1", providers.get(0).instance.port()),
+                            0);
+            again.createContext(
+                    "/",
+                    exchange -> {
+                        exchange.sendResponseHeaders(204, -1);
+                        exchange.close();
+                    });
+            again.start();
+            try {
+                await().atMost(LIMIT)
+                        .until(
+                                () ->
+                                        Caller.REST_CLIENT
+                                                        .in(resending)
+                                                        .apply("http://" + service + "/")
+                                                == null);
+            } finally {
+                again.stop(0);
+            }
+        } finally {
+            unblock.complete(null);
+            log.detachAppender(blocked);
+            log.setLevel(null);
+        }
     }
 
     @ParameterizedTest

@@ -9,6 +9,7 @@ import com.jayway.jsonpath.JsonPath;
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.model.Instance;
@@ -252,6 +253,7 @@ class OutlierReportTest {
     }
 
     private List<String> logLines(CapturedOutput output) {
+        BackgroundLog.flush();
         return output.getOut()
                 .lines()
                 .filter(it -> it.contains(" an outlier: ") && it.contains(" " + service + "/"))
