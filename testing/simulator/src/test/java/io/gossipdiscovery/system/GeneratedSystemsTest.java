@@ -37,7 +37,7 @@ class GeneratedSystemsTest {
 
     /** Runs the seeds that have revealed a defect in longer searches. */
     @ParameterizedTest
-    @ValueSource(longs = {1104, 1394, 10081})
+    @ValueSource(longs = {1104, 1394, 10081, 169427100, 169427200})
     void earlierViolationsStayFixed(long seed) {
         noRuleIsBroken(seed);
     }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Gives the {@link Registry} a view of the registrations at all bridges. Not thread-safe. */
@@ -125,12 +126,16 @@ public final class ClusterRegistrations {
      * to a client whose address now belongs to one that sends heartbeats.
      *
      * @param renewedMembers the number of clients that send heartbeats but are listed as members
+     * @param isSilent tells whether this bridge misses a heartbeat of a client. That counts too if
+     *     this bridge sees no other one, and so cannot learn what the others have heard
      */
-    Set<Instance.Key> preserved(long renewedMembers) {
+    Set<Instance.Key> preserved(long renewedMembers, Predicate<Instance.Key> isSilent) {
+        boolean isAlone = bridges.stream().allMatch(node.self()::equals);
         Collection<CatalogEntry> all = index().values();
         Set<String> renewed =
                 all.stream()
                         .filter(it -> !isOverdue(it))
+                        .filter(it -> !(isAlone && isSilent.test(it.instance().key())))
                         .map(ClusterRegistrations::addressOf)
                         .collect(Collectors.toSet());
         Set<Instance.Key> overdue =

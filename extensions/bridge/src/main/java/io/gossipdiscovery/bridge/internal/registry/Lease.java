@@ -41,6 +41,7 @@ final class Lease {
     long memberMillis;
 
     private final long durationMillis;
+    private final long silentMillis;
     private final long overdueMillis;
     private long expiryMillis;
 
@@ -51,15 +52,28 @@ final class Lease {
      */
     Lease(Instance instance, long minSeconds, long nowMillis) {
         this.instance = instance;
-        long seconds = EurekaRegistration.unpack(instance).number(EurekaField.LEASE_SECONDS);
+        EurekaRegistration registration = EurekaRegistration.unpack(instance);
+        long seconds = registration.number(EurekaField.LEASE_SECONDS);
         durationMillis =
                 TimeUnit.SECONDS.toMillis(Math.max(minSeconds, Math.min(MAX_SECONDS, seconds)));
+        long renewalMillis =
+                TimeUnit.SECONDS.toMillis(
+                        Math.min(MAX_SECONDS, registration.number(EurekaField.RENEWAL_SECONDS)));
+        silentMillis = nowMillis + Math.max(durationMillis, 3 * renewalMillis) / 2;
         overdueMillis = nowMillis + durationMillis;
         postponeExpiry(overdueMillis);
     }
 
     Instance.Key key() {
         return instance.key();
+    }
+
+    /**
+     * Returns whether half the duration has passed without a request. If the client sends its
+     * heartbeats so rarely that this is normal, one of them must be late by half their interval.
+     */
+    boolean isSilent(long nowMillis) {
+        return nowMillis > silentMillis;
     }
 
     /** Returns whether the duration has passed without a request. */

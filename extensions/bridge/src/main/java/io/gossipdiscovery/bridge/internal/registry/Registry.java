@@ -280,7 +280,10 @@ public final class Registry {
                 leases.values().stream()
                         .filter(it -> it.state == State.HIDDEN && !it.isLate(clock.millis()))
                         .count();
-        preserved = cluster.preserved(renewedMembers);
+        preserved =
+                cluster.preserved(
+                        renewedMembers,
+                        key -> leases.containsKey(key) && leases.get(key).isSilent(clock.millis()));
         List.copyOf(leases.values()).forEach(this::advance);
     }
 

@@ -166,6 +166,25 @@ class RegistryTest {
         assertThat(a.registry.isPreserving()).isTrue();
     }
 
+    /** Eureka's threshold is 85 % of the heartbeats that it expects in a minute. */
+    @ParameterizedTest
+    @CsvSource({"30, 50, true", "30, 40, false", "60, 50, false"})
+    void aLoneBridgeAlsoCountsTheClientsThatHaveMissedAHeartbeat(
+            String renewalSeconds, int silentSeconds, boolean isKept) {
+        a.registerHealthy(8);
+        a.registry.register(ONE, "");
+        a.pass(91);
+        a.awaitOverdue(1);
+        a.pass(119 - silentSeconds);
+        a.registry.register(
+                client("two", 8081).with(EurekaField.RENEWAL_SECONDS, renewalSeconds), "");
+        awaitIds(a.node, "orders", "one", "two");
+
+        a.pass(silentSeconds + 1);
+
+        assertThat(a.registeredIds().contains("one")).isEqualTo(isKept);
+    }
+
     @Test
     void selfPreservationDoesNotKeepAClientWhoseAddressIsInUseAgain() {
         a.registry.register(ONE, "");
@@ -193,9 +212,11 @@ class RegistryTest {
         a.awaitOverdue(2);
         a.pass(1000);
 
-        a.registry.renew(two.key(), 100, "");
-        a.awaitOverdue(1);
-        a.pass(90);
+        for (int heartbeat = 0; heartbeat < 3; heartbeat++) {
+            a.registry.renew(two.key(), 100, "");
+            a.awaitOverdue(1);
+            a.pass(30);
+        }
 
         assertThat(a.registry.isPreserving()).isFalse();
         assertThat(a.registeredIds()).containsExactly("one", "two");
