@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.common;
 
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
@@ -9,40 +9,45 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Creates executors with daemon threads, which end after 10 s without tasks.
+ * Creates executors with daemon threads, which end after 10 s without tasks. After shutdown, the
+ * executors ignore new tasks.
  *
- * <p>If the process has reached its limit of threads, these executors do not throw. Their tasks
- * wait until {@link #startWaiting} can start the thread, so a shortage only delays them.
+ * <p>If the process has reached its limit of threads, their method {@code execute} does not throw.
+ * The task waits until {@link #startWaiting} can start a thread, so the shortage only delays it.
  */
 public final class DaemonThreads {
     private static final long IDLE_SECONDS = 10;
 
-    /** The threads that could not start. Their executors count them, which limits their number. */
-    private static final Queue<Daemon> WAITING = new ConcurrentLinkedQueue<>();
+    /** The attempts to start a thread that have failed, and must be repeated. */
+    private static final Set<Runnable> WAITING = ConcurrentHashMap.newKeySet();
 
     private DaemonThreads() {}
 
-    /**
-     * Returns an executor whose thread has the given name. After shutdown, it ignores new tasks.
-     */
+    /** Returns an executor with one thread, which has the given name. */
     public static ScheduledThreadPoolExecutor named(String name) {
-        return scheduler(task -> new Daemon(task, name));
+        return scheduler(factory(name));
     }
 
-    /** Returns an executor like {@link #named}, whose thread the factory creates. */
+    /** Returns an executor with one thread, which the factory creates. */
     public static ScheduledThreadPoolExecutor scheduler(ThreadFactory threads) {
         ScheduledThreadPoolExecutor executor =
-                new ScheduledThreadPoolExecutor(1, threads, new ThreadPoolExecutor.DiscardPolicy());
+                new ScheduledThreadPoolExecutor(
+                        1, threads, new ThreadPoolExecutor.DiscardPolicy()) {
+                    // The task is already in the queue when the start of the thread fails.
+                    private final Runnable start = this::prestartCoreThread;
+
+                    @Override
+                    public void execute(Runnable task) {
+                        attempt(() -> super.execute(task), start);
+                    }
+                };
         executor.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
         executor.allowCoreThreadTimeOut(true);
         executor.setRemoveOnCancelPolicy(true);
         return executor;
     }
 
-    /**
-     * Returns an executor that gives each task a thread at once. It ignores a task if all threads
-     * are busy, or after shutdown.
-     */
+    /** Returns an executor that starts each task at once, or ignores it if all threads are busy. */
     public static ThreadPoolExecutor withoutQueue(ThreadFactory threads, int maxThreads) {
         return new ThreadPoolExecutor(
                 0,
@@ -51,37 +56,43 @@ public final class DaemonThreads {
                 TimeUnit.SECONDS,
                 new SynchronousQueue<>(),
                 threads,
-                new ThreadPoolExecutor.DiscardPolicy());
-    }
-
-    /** Tries again to start the threads that wait. The supervisor of each node calls this. */
-    public static void startWaiting() {
-        Daemon next = WAITING.poll();
-        while (next != null && next.tryStart()) {
-            next = WAITING.poll();
-        }
-    }
-
-    /** A daemon thread that waits for {@link #startWaiting} if it cannot start at once. */
-    public static class Daemon extends Thread {
-        public Daemon(Runnable task, String name) {
-            super(task, name);
-            setDaemon(true);
-        }
-
-        @Override
-        public final void start() {
-            tryStart();
-        }
-
-        private boolean tryStart() {
-            try {
-                super.start();
-                return true;
-            } catch (OutOfMemoryError e) {
-                WAITING.add(this); // a thread whose start has failed is still new
-                return false;
+                new ThreadPoolExecutor.DiscardPolicy()) {
+            @Override
+            public void execute(Runnable task) {
+                Runnable start = () -> super.execute(task);
+                attempt(start, start);
             }
+        };
+    }
+
+    public static ThreadFactory factory(String name) {
+        return work -> {
+            Thread thread = new Thread(work, name);
+            thread.setDaemon(true);
+            return thread;
+        };
+    }
+
+    /** Tries again to start the threads for which tasks wait. Each node calls this regularly. */
+    public static void startWaiting() {
+        for (Runnable start : WAITING) {
+            if (WAITING.remove(start) && !attempt(start, start)) {
+                return;
+            }
+        }
+    }
+
+    private static boolean attempt(Runnable now, Runnable later) {
+        try {
+            now.run();
+            return true;
+        } catch (OutOfMemoryError e) {
+            // Only the message tells a limit of threads from a full heap, which may lose the task.
+            if (!String.valueOf(e.getMessage()).contains("thread")) {
+                throw e;
+            }
+            WAITING.add(later);
+            return false;
         }
     }
 }

@@ -216,7 +216,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         // repeat its request, so this method will be called again.
         if (!firstPeer.isDone() && addressCheck.isDone()) {
             addressCheck =
-                    threads.background().submit(() -> reconsiderAddress(List.of(from), false));
+                    CompletableFuture.runAsync(
+                            () -> reconsiderAddress(List.of(from), false), threads.background());
         }
     }
 

@@ -111,7 +111,7 @@ final class NodeExecutors {
 
     /** Runs a shutdown task on its own thread, so that {@link #close} does not interrupt it. */
     void runInNewThread(Runnable task) {
-        new DaemonThreads.Daemon(task, "gossip-close-" + port).start();
+        DaemonThreads.factory("gossip-close-" + port).newThread(task).start();
     }
 
     /** Returns whether the current thread belongs to one of this node's executors. */
@@ -130,6 +130,7 @@ final class NodeExecutors {
         checkResults.shutdownNow();
         // Do not interrupt these threads, because application code may be running on them.
         futures.shutdown();
+        DaemonThreads.startWaiting(); // completes the futures that got no thread
         List<ExecutorService> ending = List.of(background, events, callbacks);
         ending.forEach(ExecutorService::shutdown);
         if (isCurrent()) {
@@ -158,12 +159,13 @@ final class NodeExecutors {
         return executor;
     }
 
-    private static final class NodeThread extends DaemonThreads.Daemon {
+    private static final class NodeThread extends Thread {
         private final NodeExecutors owner;
 
         NodeThread(NodeExecutors owner, Runnable task, String name) {
             super(task, name);
             this.owner = owner;
+            setDaemon(true);
         }
     }
 }

@@ -222,7 +222,10 @@ public final class Swim {
         applyMemberChanges();
     }
 
-    /** Reports that a node with another key has answered at this address. */
+    /**
+     * Reports that a node with another key has answered at this address. This node then stops
+     * pinging a former member there, provided that the address may have been reused.
+     */
     public void strangerAnswered(long nowNanos, Address address) {
         setTime(nowNanos);
         membership.members().former().strangerAnswered(address);

@@ -55,8 +55,8 @@ public final class EventLoopThread implements Executor, AutoCloseable {
         this.counters = counters;
         try {
             loop = newLoop(this::startThread, sockets);
-            // Netty starts the thread for the first task, which could be the task that closes the
-            // sockets. If no thread can be started, that must show before a port is opened.
+            // Netty starts its thread with the first task. Start it now, so that a failure occurs
+            // before a port is bound. Without the thread, nothing could close that port.
             loop.execute(() -> {});
         } catch (RuntimeException | Error e) {
             sockets.closeAll();

@@ -57,8 +57,10 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -295,8 +297,15 @@ public final class GossipDiscoveryAutoConfiguration {
     @Bean("gossip.discoveryEvents")
     @ConditionalOnMissingBean
     ChangePublisher gossipDiscoveryEvents(
-            NodeLifecycle node, ApplicationEventPublisher publisher, ApplicationRouting routing) {
-        return new ChangePublisher(node, publisher, routing.router());
+            NodeLifecycle node, ApplicationContext context, ApplicationRouting routing) {
+        // During a pause, Spring Boot Admin would report an instance that has stopped as offline.
+        boolean isAdmin =
+                ClassUtils.isPresent(MissingModuleCheck.ADMIN_LISTENER, context.getClassLoader());
+        return new ChangePublisher(
+                node,
+                context,
+                routing.router(),
+                isAdmin ? Duration.ZERO : ChangePublisher.HEARTBEAT_PAUSE);
     }
 
     /**

@@ -31,7 +31,7 @@ class ChangePublisherTest {
     private final List<Object> events = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> testEnded = new CompletableFuture<>();
     private final ChangePublisher publisher =
-            new ChangePublisher(single.node, this::receive, Router.create());
+            new ChangePublisher(single.node, this::receive, Router.create(), Duration.ofDays(1));
 
     @BeforeEach
     void start() {
@@ -107,7 +107,7 @@ class ChangePublisherTest {
             await().atMost(LIMIT).until(() -> services().size() == expected);
         }
 
-        assertThat(heartbeats()).hasSizeLessThanOrEqualTo(3); // a pause may have ended
+        assertThat(heartbeats()).hasSize(2);
     }
 
     @Test

@@ -217,6 +217,11 @@ class GatewayTest {
 
         Applications.kill(shop);
 
+        // A new service ends the pause of 30 s between two refreshes.
+        GossipDiscovery node = gateway.getBean(GossipNode.class).discovery();
+        await().atMost(LIMIT).until(() -> node.select("cart").entries().isEmpty());
+        node.register(Instance.of("newcomer", "newcomer", "127.0.0.1", 1));
+
         await().atMost(LIMIT).until(() -> get(gateway, "cart").statusCode() == 404);
     }
 

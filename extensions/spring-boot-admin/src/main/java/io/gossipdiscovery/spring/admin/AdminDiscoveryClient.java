@@ -1,11 +1,8 @@
 package io.gossipdiscovery.spring.admin;
 
-import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.common.DaemonThreads;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
-import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.spi.MonitoredInstances;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
 
@@ -21,6 +18,7 @@ import org.springframework.context.ApplicationEventPublisher;
 
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +28,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -57,26 +57,24 @@ final class AdminDiscoveryClient implements DiscoveryClient, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AdminDiscoveryClient.class);
 
     private final DiscoveryClient primary;
-    private final GossipNode node;
     private final MonitoredInstances monitored;
     private final List<InstanceFilter> filters;
     private final ApplicationEventPublisher publisher;
-    private final ScheduledExecutorService timer = DaemonThreads.named("gossip-admin");
+    private final ScheduledExecutorService timer =
+            new ScheduledThreadPoolExecutor(
+                    1, AdminDiscoveryClient::newThread, new ThreadPoolExecutor.DiscardPolicy());
 
     private volatile Map<String, List<ServiceInstance>> services = Map.of();
     private Set<String> listedAddresses = Set.of();
     private boolean isRefreshScheduled;
-    private @Nullable GossipDiscovery watched;
 
     /** Spring calls this constructor, see {@link AdminListenerPostProcessor}. */
     public AdminDiscoveryClient(
             DiscoveryClient primary,
-            GossipNode node,
             MonitoredInstances monitored,
             ObjectProvider<InstanceFilter> filters,
             ApplicationEventPublisher publisher) {
         this.primary = primary;
-        this.node = node;
         this.monitored = monitored;
         this.filters = filters.orderedStream().toList();
         this.publisher = publisher;
@@ -138,19 +136,7 @@ final class AdminDiscoveryClient implements DiscoveryClient, AutoCloseable {
         timer.shutdownNow();
     }
 
-    /**
-     * Prompts Admin on each change. The starter's heartbeat events may wait for 30 s, in which
-     * Admin would report an instance that has stopped as offline.
-     */
-    private void watch(GossipDiscovery running) {
-        if (watched != running) {
-            watched = running;
-            running.watch(catalog -> prompt());
-        }
-    }
-
     private synchronized void update() {
-        node.running().ifPresent(this::watch);
         Map<String, List<ServiceInstance>> next = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         Set<String> addresses = new HashSet<>();
         for (MonitoredInstances.Entry it : monitored.list()) {
@@ -197,12 +183,13 @@ final class AdminDiscoveryClient implements DiscoveryClient, AutoCloseable {
         synchronized (this) {
             isRefreshScheduled = false;
         }
-        prompt();
+        publisher.publishEvent(new HeartbeatEvent(this, Instant.now()));
     }
 
-    private void prompt() {
-        publisher.publishEvent(
-                new HeartbeatEvent(this, new Object())); // Admin ignores a repeated value
+    private static Thread newThread(Runnable work) {
+        Thread thread = new Thread(work, "gossip-admin");
+        thread.setDaemon(true);
+        return thread;
     }
 
     private static @Nullable String metadata(ServiceInstance instance, String key) {

@@ -23,7 +23,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Spring Boot Admin gets the instances whose health says something about the service. */
 class AdminDiscoveryClientTest {
@@ -31,15 +30,13 @@ class AdminDiscoveryClientTest {
 
     private final InstanceFilter filter = instance -> !"hidden".equals(instance.getInstanceId());
     private final NodeLifecycle node = new NodeLifecycle(alone(), Duration.ofSeconds(1));
-    private final AtomicInteger prompts = new AtomicInteger();
     private final AdminDiscoveryClient client =
             new AdminDiscoveryClient(
                     new GossipDiscoveryClient(node, 0, List.of(filter)),
-                    node,
                     new NodeMonitoredInstances(node),
                     new StaticListableBeanFactory(Map.of("filter", filter))
                             .getBeanProvider(InstanceFilter.class),
-                    any -> this.prompts.incrementAndGet());
+                    event -> {});
 
     @BeforeEach
     void start() {
@@ -57,17 +54,6 @@ class AdminDiscoveryClientTest {
         assertThat(listedAfter("stock-1", InstanceStatus.STARTING)).isEmpty();
         assertThat(listedAfter("stock-1", InstanceStatus.UP)).containsExactly("stock-1 null");
         assertThat(listedAfter("stock-1", InstanceStatus.DRAINING)).isEmpty();
-    }
-
-    @Test
-    void aStopPromptsAdminWithoutAPause() {
-        listedAfter("stock-1", InstanceStatus.UP);
-        await().atMost(LIMIT).until(() -> prompts.get() > 0);
-        int before = prompts.get();
-
-        listedAfter("stock-1", InstanceStatus.DRAINING);
-
-        await().atMost(LIMIT).until(() -> prompts.get() > before);
     }
 
     @Test

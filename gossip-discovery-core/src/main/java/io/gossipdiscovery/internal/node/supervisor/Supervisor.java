@@ -131,13 +131,13 @@ public final class Supervisor {
     private void supervise() {
         while (!isClosed) {
             try {
+                DaemonThreads.startWaiting();
                 if (runtime.eventLoop().fatalError() == null) {
                     LockSupport.parkNanos(CHECK_NANOS);
                     // Clear the interrupt flag, because parking returns immediately while it is
                     // set.
                     Thread.interrupted();
                     checkProgress();
-                    DaemonThreads.startWaiting();
                 } else {
                     restart();
                 }

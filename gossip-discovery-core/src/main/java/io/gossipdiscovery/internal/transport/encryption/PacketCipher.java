@@ -61,10 +61,10 @@ public final class PacketCipher {
 
     /**
      * Maximum number of remembered sessions, of which each process has two. Beyond it, the one that
-     * was silent longest is forgotten, and replays of its old packets are no longer detected. That
-     * many need less than 8 MB.
+     * was silent longest is forgotten, and replays of its old packets are no longer detected. A
+     * full table needs less than 8 MB.
      */
-    private static final int MAX_SENDERS = 15_000;
+    private static final int MAX_SESSIONS = 15_000;
 
     private final PacketPrefix prefix;
     private final Nonces nonces;
@@ -117,21 +117,21 @@ public final class PacketCipher {
                 new PacketPrefix(cluster),
                 keys,
                 new Nonces(random, wallClock, nanoClock),
-                MAX_SENDERS);
+                MAX_SESSIONS);
     }
 
-    private PacketCipher(PacketPrefix prefix, KeyRing keys, Nonces nonces, int maxSenders) {
+    private PacketCipher(PacketPrefix prefix, KeyRing keys, Nonces nonces, int maxSessions) {
         this.prefix = prefix;
         this.keys = keys;
         this.nonces = nonces;
-        sessions = new LruMap<>(maxSenders);
-        peerKeys = Collections.synchronizedMap(new LruMap<>(maxSenders));
+        sessions = new LruMap<>(maxSessions);
+        peerKeys = Collections.synchronizedMap(new LruMap<>(maxSessions));
     }
 
     /** Returns a cipher for the same cluster that shares no state with this one. */
-    PacketCipher separate(KeyRing keys, int maxSenders) {
+    PacketCipher separate(KeyRing keys, int maxSessions) {
         Nonces own = new Nonces(new SecureRandom(), InstantSource.system(), System::nanoTime);
-        return new PacketCipher(prefix, keys, own, maxSenders);
+        return new PacketCipher(prefix, keys, own, maxSessions);
     }
 
     /** Returns the current keys. Thread-safe. */

@@ -94,7 +94,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         update();
     }
 
-    /** A node that has started or restarted causes a heartbeat event at once. */
+    /** Starts to watch the node. A heartbeat event follows each start of the node. */
     @Override
     public void onApplicationEvent(HeartbeatEvent event) {
         update();

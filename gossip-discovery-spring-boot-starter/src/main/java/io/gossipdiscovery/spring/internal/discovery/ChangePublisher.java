@@ -22,6 +22,7 @@ import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,11 +47,15 @@ import java.util.stream.Collectors;
  * HeartbeatThrottle} allows.
  */
 public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
+    /** The pause after a heartbeat event. Eureka's client sends its events at this interval. */
+    public static final Duration HEARTBEAT_PAUSE = Duration.ofSeconds(30);
+
     private static final Logger log = BackgroundLog.getLogger(ChangePublisher.class);
 
     private final GossipNode node;
     private final ApplicationEventPublisher publisher;
     private final Router router;
+    private final Duration heartbeatPause;
     private final ServiceInstances instances = new ServiceInstances();
     private final List<Subscription> subscriptions = new ArrayList<>();
     private final ExecutorService thread = DaemonThreads.named("gossip-events");
@@ -69,8 +74,13 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
      *
      * @param router applies the application's instance filters
      */
-    public ChangePublisher(GossipNode node, ApplicationEventPublisher publisher, Router router) {
+    public ChangePublisher(
+            GossipNode node,
+            ApplicationEventPublisher publisher,
+            Router router,
+            Duration heartbeatPause) {
         this.node = node;
+        this.heartbeatPause = heartbeatPause;
         this.publisher = publisher;
         this.router = router.withInstancesWithoutPort().inBackground();
     }
@@ -90,9 +100,7 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
                             () -> servicesWithInstances(running.catalog()),
                             task ->
                                     timer.schedule(
-                                            task,
-                                            HeartbeatThrottle.PAUSE_SECONDS,
-                                            TimeUnit.SECONDS),
+                                            task, heartbeatPause.toMillis(), TimeUnit.MILLISECONDS),
                             () -> publish(new HeartbeatEvent(this, heartbeats.incrementAndGet())));
             subscriptions.add(running.watch(any -> throttle.changed()));
             subscriptions.add(timer::shutdownNow);

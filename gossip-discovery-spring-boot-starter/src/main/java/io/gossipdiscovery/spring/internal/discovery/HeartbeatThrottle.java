@@ -11,22 +11,19 @@ import java.util.function.Supplier;
  * Thread-safe.
  */
 final class HeartbeatThrottle {
-    /** The length of a pause. Eureka's client sends its heartbeat events at the same interval. */
-    static final long PAUSE_SECONDS = 30;
-
     private final Supplier<Set<String>> services;
     private final Executor afterPause;
     private final Runnable heartbeat;
 
     private Set<String> published = Set.of();
     private boolean isPausing;
-    private boolean isDue;
+    private boolean isPostponed;
 
     /**
      * Creates a throttle that lets the first change pass.
      *
      * @param services returns the names of the services that have instances
-     * @param afterPause runs a task after {@link #PAUSE_SECONDS}
+     * @param afterPause runs a task when a pause has ended
      */
     HeartbeatThrottle(Supplier<Set<String>> services, Executor afterPause, Runnable heartbeat) {
         this.services = services;
@@ -36,20 +33,21 @@ final class HeartbeatThrottle {
 
     synchronized void changed() {
         Set<String> current = services.get();
-        isDue = isPausing && published.containsAll(current);
+        isPostponed = isPausing && published.containsAll(current);
+        if (isPostponed) {
+            return;
+        }
+        published = current;
+        heartbeat.run();
         if (!isPausing) {
             afterPause.execute(this::pauseEnded);
             isPausing = true;
-        }
-        if (!isDue) {
-            published = current;
-            heartbeat.run();
         }
     }
 
     private synchronized void pauseEnded() {
         isPausing = false;
-        if (isDue) {
+        if (isPostponed) {
             changed();
         }
     }

@@ -27,7 +27,7 @@ import java.util.List;
  */
 public final class MissingModuleCheck implements SmartInitializingSingleton {
 
-    private static final String ADMIN_LISTENER =
+    public static final String ADMIN_LISTENER =
             "de.codecentric.boot.admin.server.cloud.discovery.InstanceDiscoveryListener";
     private static final String ADMIN_MODULE =
             "io.gossipdiscovery.spring.admin.GossipAdminAutoConfiguration";

@@ -100,7 +100,7 @@ public abstract class StatusCheck implements SmartLifecycle {
     private final class Run {
         private final ExecutorService checker =
                 DaemonThreads.withoutQueue(
-                        task -> new DaemonThreads.Daemon(task, "gossip-status-check"), MAX_HANGING);
+                        DaemonThreads.factory("gossip-status-check"), MAX_HANGING);
         private final ScheduledExecutorService timer = DaemonThreads.named("gossip-status-timer");
         private final CountDownLatch firstResult = new CountDownLatch(1);
         private final HealthStatusTracker results = new HealthStatusTracker(interval.toSeconds());

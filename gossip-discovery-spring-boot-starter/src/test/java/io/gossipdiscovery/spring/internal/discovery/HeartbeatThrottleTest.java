@@ -21,7 +21,7 @@ class HeartbeatThrottleTest {
     private final HeartbeatThrottle throttle =
             new HeartbeatThrottle(
                     () -> Set.copyOf(services),
-                    task -> timers.put(second + HeartbeatThrottle.PAUSE_SECONDS, task),
+                    task -> timers.put(second + ChangePublisher.HEARTBEAT_PAUSE.toSeconds(), task),
                     () -> heartbeats.add(second));
 
     @Test

@@ -126,8 +126,8 @@ public final class ClusterRegistrations {
      * to a client whose address now belongs to one that sends heartbeats.
      *
      * @param renewedMembers the number of clients that send heartbeats but are listed as members
-     * @param isSilent tells whether this bridge misses a heartbeat of a client. That counts too if
-     *     this bridge sees no other one, and so cannot learn what the others have heard
+     * @param isSilent tells whether a client has missed a heartbeat at this bridge. Such a client
+     *     counts as overdue while this bridge sees no other bridge
      */
     Set<Instance.Key> preserved(long renewedMembers, Predicate<Instance.Key> isSilent) {
         boolean isAlone = bridges.stream().allMatch(node.self()::equals);

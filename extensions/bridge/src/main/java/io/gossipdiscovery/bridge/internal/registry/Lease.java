@@ -69,8 +69,8 @@ final class Lease {
     }
 
     /**
-     * Returns whether half the duration has passed without a request. If the client sends its
-     * heartbeats so rarely that this is normal, one of them must be late by half their interval.
+     * Returns whether the client has sent nothing for half its lease, and for at least one and a
+     * half intervals of its heartbeats.
      */
     boolean isSilent(long nowMillis) {
         return nowMillis > silentMillis;
