@@ -26,7 +26,7 @@ tests:
         values: 0x60
       - series: gossip_isolated{gossip_cluster="shop", job="stock", instance="b"}
         values: 0x60
-      - series: gossip_unreached{gossip_cluster="shop", job="cart", instance="a"}
+      - series: gossip_advertised_address_unreachable{gossip_cluster="shop", job="cart", instance="a"}
         values: 0x60
       - series: gossip_stalled{gossip_cluster="shop", job="cart", instance="a"}
         values: 0x20 1 0x39
@@ -46,7 +46,7 @@ tests:
         values: 0+1x60
       - series: gossip_rejected_total{gossip_cluster="shop", reason="cluster", job="cart", instance="a"}
         values: 0x20 1x40
-      - series: gossip_failures_total{gossip_cluster="shop", job="cart", instance="a"}
+      - series: gossip_internal_errors_total{gossip_cluster="shop", job="cart", instance="a"}
         values: 0x60
       # A site is disconnected for a moment, and always for one node that is cut off.
       - series: gossip_site_state{gossip_cluster="shop", gossip_site="us", state="linked", job="cart", instance="a"}
@@ -92,7 +92,7 @@ tests:
         values: 0x30
       - series: gossip_isolated{gossip_cluster="shop", job="cart", instance="c"}
         values: 1x30
-      - series: gossip_unreached{gossip_cluster="shop", job="cart", instance="a"}
+      - series: gossip_advertised_address_unreachable{gossip_cluster="shop", job="cart", instance="a"}
         values: 1x30
       - series: gossip_stalled{gossip_cluster="shop", job="cart", instance="a"}
         values: 1x30
@@ -102,7 +102,7 @@ tests:
         values: 0+1x30
       - series: gossip_rejected_total{gossip_cluster="shop", reason="cluster", job="cart", instance="a"}
         values: 0+1x30
-      - series: gossip_failures_total{gossip_cluster="shop", job="cart", instance="a"}
+      - series: gossip_internal_errors_total{gossip_cluster="shop", job="cart", instance="a"}
         values: 0x10 1x20
       - series: gossip_encryption{gossip_cluster="shop", status="unprotected", job="cart", instance="a"}
         values: 0x10 1x20

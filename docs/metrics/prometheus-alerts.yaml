@@ -78,7 +78,7 @@ groups:
           description: "It learns of no changes, and gets no calls. Its log says why. Look at its heap and its CPU, or restart it."
 
       - alert: GossipNodeUnreached
-        expr: gossip_unreached == 1
+        expr: gossip_advertised_address_unreachable == 1
         for: 1m
         labels:
           severity: warning
@@ -125,7 +125,7 @@ groups:
           description: "Probably a node has other settings or another version. Look up the reason in docs/reference/monitoring.md."
 
       - alert: GossipNodeFailed
-        expr: increase(gossip_failures_total[1h]) > 0
+        expr: increase(gossip_internal_errors_total[1h]) > 0
         labels:
           severity: warning
         annotations:

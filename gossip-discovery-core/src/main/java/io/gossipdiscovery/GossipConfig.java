@@ -14,6 +14,7 @@ import static io.gossipdiscovery.internal.config.Setting.SUSPICION_CONFIRMATIONS
 import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
 import static io.gossipdiscovery.internal.config.Setting.SYNC_INTERVAL;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.config.DisseminationMode;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
@@ -185,6 +186,7 @@ public final class GossipConfig {
          * Sets the maximum size of a UDP packet, from 512 to 1,400 bytes. Lower it for a network
          * with a small MTU.
          */
+        @UnstableApi
         public Builder packetBytes(int bytes) {
             settings = settings.with(PACKET_BYTES, bytes);
             return this;
@@ -194,6 +196,7 @@ public final class GossipConfig {
          * Sets the rate above which the node delays updates, at least 16,384 bytes per second.
          * Probes are never delayed.
          */
+        @UnstableApi
         public Builder bytesPerSecond(int bytes) {
             settings = settings.with(BYTES_PER_SECOND, bytes);
             return this;
@@ -203,6 +206,7 @@ public final class GossipConfig {
          * Sets the minimum time between two anti-entropy exchanges that this node starts, from 50
          * ms to 10 min.
          */
+        @UnstableApi
         public Builder syncInterval(Duration interval) {
             settings = settings.with(SYNC_INTERVAL, interval);
             return this;
@@ -212,6 +216,7 @@ public final class GossipConfig {
          * Sets the time between two probes of the failure detector (SWIM §3.1), from 100 ms to 1
          * min.
          */
+        @UnstableApi
         public Builder probeInterval(Duration interval) {
             settings = settings.with(PROBE_INTERVAL, interval);
             return this;
@@ -221,6 +226,7 @@ public final class GossipConfig {
          * Sets the minimum time to wait for the reply to a ping, from 10 ms to a third of the probe
          * interval. On a slow network, the node waits longer by itself.
          */
+        @UnstableApi
         public Builder probeTimeout(Duration timeout) {
             settings = settings.with(PROBE_TIMEOUT, timeout);
             return this;
@@ -230,6 +236,7 @@ public final class GossipConfig {
          * Sets the number of lifelines, which are idle TCP connections to other nodes, from 0 to
          * 16. They close when a process ends, which reveals a crash immediately.
          */
+        @UnstableApi
         public Builder lifelines(int connections) {
             settings = settings.with(LIFELINES, connections);
             return this;
@@ -240,6 +247,7 @@ public final class GossipConfig {
          * declared dead, from 100 ms to 5 min. This time applies once enough nodes have confirmed
          * the suspicion (Lifeguard §IV-B). It should cover an ordinary pause of the JVM.
          */
+        @UnstableApi
         public Builder suspicionMinimum(Duration timeout) {
             settings = settings.with(SUSPICION_MINIMUM, timeout);
             return this;
@@ -249,6 +257,7 @@ public final class GossipConfig {
          * Sets how many other nodes must confirm a suspicion before {@link #suspicionMinimum}
          * applies, from 0 to 16. With fewer confirmations, the suspect gets more time.
          */
+        @UnstableApi
         public Builder suspicionConfirmations(int nodes) {
             settings = settings.with(SUSPICION_CONFIRMATIONS, nodes);
             return this;
@@ -258,6 +267,7 @@ public final class GossipConfig {
          * Sets the time after which a member that accepts connections but does not reply, such as a
          * paused process, is declared dead. It ranges from {@link #suspicionMinimum} to 1 h.
          */
+        @UnstableApi
         public Builder frozenTimeout(Duration timeout) {
             settings = settings.with(FROZEN_TIMEOUT, timeout);
             return this;
@@ -268,6 +278,7 @@ public final class GossipConfig {
          * flapping, from 0 to 100. Callers prefer other instances to those of a flapping member. 0
          * turns this off.
          */
+        @UnstableApi
         public Builder flapLimit(int failures) {
             settings = settings.with(FLAP_LIMIT, failures);
             return this;

@@ -1,8 +1,11 @@
 package io.gossipdiscovery.catalog;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+
 /**
  * What a node knows about an instance, and so why the instance gets calls or none. Later versions
- * may add states.
+ * may add states. Those that exist only for the bridge and for sites, which are previews, may also
+ * change.
  *
  * <p>An entry of the catalog has one of the states up to {@link #UNREACHABLE}. The others depend on
  * who asks: only a {@link Selection}, or the Actuator endpoint of an application, reports them.
@@ -24,6 +27,7 @@ public enum InstanceState {
      * A bridge gets no heartbeats from the instance, but its lease has not expired. As with Eureka,
      * it still gets calls.
      */
+    @UnstableApi
     OVERDUE("its heartbeats are overdue"),
     /** The node of the instance has failed and come back several times. A last resort. */
     FLAPPING("it has failed and come back several times"),
@@ -40,8 +44,10 @@ public enum InstanceState {
      * The bridge or agent that registered the instance has gone or released it, but the instance
      * may still run. A last resort.
      */
+    @UnstableApi
     UNCONFIRMED("no live node registers it any more"),
     /** The instance runs in another site, and no working link confirms it. A last resort. */
+    @UnstableApi
     SITE_DISCONNECTED("its site is disconnected"),
     /** The instance is not confirmed to be running, and a check could not connect to its port. */
     UNREACHABLE("it may have stopped, and its port accepts no connection"),
@@ -50,8 +56,10 @@ public enum InstanceState {
     /** A filter of the application rejects the instance. */
     FILTERED("a filter of this application excludes it"),
     /** The instance runs in another site, and the service has a nearer one. */
+    @UnstableApi
     STANDBY("it runs in another site, and is not needed now"),
     /** The instance runs in a site that an operator has drained. A last resort for a failover. */
+    @UnstableApi
     SITE_DRAINED("its site is drained"),
     /** The load balancer could not connect to the instance. */
     EJECTED("this application could not connect to it"),

@@ -236,7 +236,9 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         gauge("gossip.stalled", running -> running.diagnostics().failure().isPresent() ? 1 : 0)
                 .description("1 while this node has failed or makes no progress")
                 .register(registry);
-        gauge("gossip.unreached", running -> running.diagnostics().isUnreached() ? 1 : 0)
+        gauge(
+                        "gossip.advertised.address.unreachable",
+                        running -> running.diagnostics().isUnreached() ? 1 : 0)
                 .description("1 while other nodes cannot reach the advertised address of this node")
                 .register(registry);
         gauge(
@@ -261,7 +263,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
                     .description("Probes of other nodes by result: answered or failed")
                     .register(registry);
         }
-        counter("gossip.failures", "failures")
+        counter("gossip.internal.errors", "failures")
                 .description(
                         "Events that the node skipped because of an error in its code, or lack of memory")
                 .register(registry);

@@ -259,12 +259,13 @@ public record GossipDiscoveryProperties(
      * Failure detection: each node regularly probes (pings) other members.
      *
      * @param interval Time between two probes. Each node probes one member at a time. Default is
-     *     500 ms (local) or 1 s (lan).
+     *     500 ms (local) or 1 s (lan). This property may change in any release.
      * @param timeout Minimum time to wait for the reply to one ping. If replies take long, a node
      *     waits two round trips, up to eight times this value. Default is 150 ms (local) or 200 ms
-     *     (lan).
+     *     (lan). This property may change in any release.
      * @param lifelines Number of idle TCP connections kept open to other nodes. A broken connection
-     *     reveals a crashed process at once. 0 disables them. Default is 3.
+     *     reveals a crashed process at once. 0 disables them. Default is 3. This property may
+     *     change in any release.
      */
     public record Probe(
             @Nullable Duration interval, @Nullable Duration timeout, @Nullable Integer lifelines) {}
@@ -273,14 +274,17 @@ public record GossipDiscoveryProperties(
      * A member that fails a probe is suspected, and is declared dead unless it replies in time.
      *
      * @param minimum Time until an unresponsive member is declared dead if enough nodes suspect it.
-     *     Default is 1.5 s (local) or 2 s (lan).
+     *     Default is 1.5 s (local) or 2 s (lan). This property may change in any release.
      * @param confirmations Number of additional nodes that must suspect a member before the
      *     shortest timeout, 'suspicion.minimum', applies. Small clusters need fewer. Default is 3.
+     *     This property may change in any release.
      * @param frozenTimeout Time until a member that accepts connections but does not reply, such as
-     *     a paused process, is declared dead. It is suspect meanwhile. Default is 30 s.
+     *     a paused process, is declared dead. It is suspect meanwhile. Default is 30 s. This
+     *     property may change in any release.
      * @param flapLimit Number of comebacks, with less than a minute of running between them, after
      *     which a member counts as flapping. A comeback is a return after a pause or after being
      *     declared dead, or a restart without leaving the cluster. 0 turns this off. Default is 3.
+     *     This property may change in any release.
      */
     public record Suspicion(
             @Nullable Duration minimum,
@@ -293,11 +297,13 @@ public record GossipDiscoveryProperties(
      *
      * @param fanOut Number of random members that a node contacts per gossip round. Default is 3.
      * @param interval Time between gossip rounds, in which a node sends updates. Default is 100 ms.
-     * @param packetBytes Maximum size of a UDP packet in bytes. Default is 1,400.
+     * @param packetBytes Maximum size of a UDP packet in bytes. Default is 1,400. This property may
+     *     change in any release.
      * @param mode Whether nodes send updates ('push'), ask for them ('pull') or both ('push-pull').
      *     Default is push-pull.
      * @param bytesPerSecond Maximum number of bytes that a node sends per second. At the limit,
-     *     updates are delayed but probes are still sent. Default is 256,000.
+     *     updates are delayed but probes are still sent. Default is 256,000. This property may
+     *     change in any release.
      */
     public record Dissemination(
             @Nullable Integer fanOut,
@@ -310,7 +316,7 @@ public record GossipDiscoveryProperties(
      * How nodes compare their member lists to recover missed updates.
      *
      * @param interval Minimum time between two member list comparisons started by the same node.
-     *     Default is 500 ms (local) or 1 s (lan).
+     *     Default is 500 ms (local) or 1 s (lan). This property may change in any release.
      */
     public record Sync(@Nullable Duration interval) {}
 }

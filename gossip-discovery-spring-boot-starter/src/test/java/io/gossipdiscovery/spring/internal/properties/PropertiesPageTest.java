@@ -55,8 +55,9 @@ class PropertiesPageTest {
                     Pattern.compile(".*\\.bridge\\..*"),
                     Pattern.compile(".*\\.sites\\..*"),
                     Pattern.compile(
-                            ".*\\.(health|load-balancer|shutdown|order|preset|security\\.mode)(\\..*)?"),
-                    TIMING);
+                            ".*\\.(health|load-balancer(?!\\.fallback)|shutdown|order|preset|security\\.mode)(\\..*)?"),
+                    TIMING,
+                    Pattern.compile("(?!.*\\.dissemination\\.(fan-out|interval|mode))" + TIMING));
 
     private final Map<String, Map<?, ?>> properties = properties();
 
