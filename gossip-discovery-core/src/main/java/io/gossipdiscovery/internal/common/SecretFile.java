@@ -9,12 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
  * Reads a file of keys, tokens or certificates. Error messages omit both the contents and the name
  * of the file, because a user may have configured the secret itself as the file name by mistake.
- * All methods block. Not thread-safe.
+ * All methods block.
  */
 public final class SecretFile {
 
@@ -23,10 +25,14 @@ public final class SecretFile {
     /** The maximum size of a file in bytes. A larger one is an error. */
     private static final int MAX_BYTES = 1 << 20;
 
+    /**
+     * The files about which this process has warned. Several parts of it may read the same file.
+     */
+    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
+
     private final String name;
     private final String description;
     private final Function<String, IllegalArgumentException> error;
-    private boolean hasWarned;
 
     /**
      * Creates a reader for one file.
@@ -69,13 +75,20 @@ public final class SecretFile {
      */
     public String readPrivate() {
         String contents = read();
-        if (!hasWarned && isReadableByAll()) {
-            hasWarned = true;
+        if (isReadableByAll() && !isKubernetesVolume() && WARNED.add(name)) {
             log.warn(
-                    "All users of this machine may read {}. Use chmod o-r, or defaultMode on Kubernetes",
+                    "All users of this machine may read {}. Use chmod o-r",
                     error.apply(description).getMessage());
         }
         return contents;
+    }
+
+    /**
+     * Only the containers that mount a Secret can see its files, whatever their mode. Kubernetes
+     * puts the link {@code ..data} into each such volume.
+     */
+    private boolean isKubernetesVolume() {
+        return Files.isSymbolicLink(Path.of(name).resolveSibling("..data"));
     }
 
     private boolean isReadableByAll() {

@@ -230,7 +230,7 @@ public final class ProblemTracker {
                 "Calls to " + service + " go to the fallback address.",
                 Diagnoser.isHealthy(catalog.all(service))
                         ? "Calls to the instances that gossip knows have failed. Check their logs."
-                        : "Gossip has no usable instance of it any more. Check its instances, and the gossip port on both sides.");
+                        : "Gossip has no usable instance of it any more. That is expected if you have switched gossip off in that service. Otherwise, check whether its instances run and can join the cluster.");
     }
 
     private static Problem lastResort(String service, boolean isCalled) {

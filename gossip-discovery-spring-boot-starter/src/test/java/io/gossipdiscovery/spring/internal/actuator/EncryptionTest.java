@@ -193,18 +193,23 @@ class EncryptionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"rw-r--r--, true", "rw-r-----, false"})
+    @CsvSource({"rw-r--r--, false, 1", "rw-r-----, false, 0", "rw-r--r--, true, 0"})
     @Tag("linux")
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no POSIX permissions")
-    void aKeyFileThatAllUsersCanReadIsReported(
-            String mode, boolean isReported, CapturedOutput output) throws IOException {
+    void aKeyFileThatAllUsersCanReadIsReportedOnce(
+            String mode, boolean isKubernetesVolume, int warnings, CapturedOutput output)
+            throws IOException {
         Path file =
                 Files.setPosixFilePermissions(
                         writeKeys(KEY), PosixFilePermissions.fromString(mode));
+        if (isKubernetesVolume) {
+            Files.createSymbolicLink(folder.resolve("..data"), Path.of("."));
+        }
 
         applications.start("shop", "gossip.discovery.security.key-file=" + file);
 
-        assertThat(output.getAll().contains("All users of this machine")).isEqualTo(isReported);
+        assertThat(output.getAll().lines().filter(it -> it.contains("All users of this machine")))
+                .hasSize(warnings);
     }
 
     private Path writeKeys(String... keys) throws IOException {
