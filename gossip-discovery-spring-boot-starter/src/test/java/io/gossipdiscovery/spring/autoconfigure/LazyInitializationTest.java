@@ -23,6 +23,8 @@ class LazyInitializationTest {
     private static final Set<String> ASKED =
             Set.of(
                     "gossip.connectionCheck", // by the load balancer
+                    "gossip.fallbackCheck", // by the load balancer
+                    "gossip.shadowedRouteWarning", // by the gateway's event
                     "gossip.pauseHandler", // by the pause endpoint
                     "gossip.monitoredInstances", // by Spring Boot Admin
                     "gossipDiscoveryClient",

@@ -104,6 +104,7 @@ class ServicesOnThePageTest {
         browser.await("main:not(:has(#try-it)) .counts", "2 up");
 
         cluster.announce("stock-1", InstanceStatus.OUT_OF_SERVICE);
-        browser.await(ALARM, "stock has no healthy instance");
+        // An operator has done this on purpose and no call fails, so it is no alarm.
+        browser.await("h1:not(.alarm)", "stock has no healthy instance");
     }
 }
