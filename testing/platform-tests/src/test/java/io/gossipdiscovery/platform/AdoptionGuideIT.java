@@ -18,8 +18,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Follows from-kubernetes.md under load, with checkout and stock. The storefront calls checkout
- * with a load-balanced client throughout, so it is also a caller that has adopted gossip first.
+ * Follows kubernetes.md under load, with checkout and stock. The storefront calls checkout with a
+ * load-balanced client throughout, so it is also a caller that has adopted gossip first.
  */
 @ExtendWith(KubernetesExtension.class)
 @Tag("release")
@@ -27,7 +27,7 @@ class AdoptionGuideIT {
     private static final String WITH_STARTER =
             "images: [{name: example/without-gossip, newName: example/orders}]\n";
 
-    private final GuidePage page = new GuidePage("from-kubernetes.md", AdoptionGuideIT.class);
+    private final GuidePage page = new GuidePage("kubernetes.md", AdoptionGuideIT.class);
 
     @TempDir Path manifests;
 
@@ -52,6 +52,9 @@ class AdoptionGuideIT {
         assertThat(namespace.get(checkout, "/actuator/gossip/services/stock"))
                 .as("the statistics of the load balancer")
                 .contains("\"calls\":[{");
+
+        namespace.assertNoWarnings(List.of(checkout));
+        namespace.assertNoWarnings(stock);
 
         setVariable(namespace, "UPSTREAM_BALANCED-");
         traffic.awaitServedBy(apply(shop, ""));

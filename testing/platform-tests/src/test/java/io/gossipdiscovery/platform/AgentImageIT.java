@@ -16,7 +16,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Builds the agent's Dockerfile, and runs it with bridge.yaml as deploy.md describes. */
+/**
+ * Builds the agent's Dockerfile, and runs it with bridge.yaml and command-line.yaml as the guides
+ * describe.
+ */
 @ExtendWith(KubernetesExtension.class)
 @Tag("release")
 class AgentImageIT {
@@ -31,6 +34,10 @@ class AgentImageIT {
         shop.cluster().script().run("load", archive);
         shop.awaitOrders();
         String storefront = shop.awaitStorefront();
+        GuidePage.Block reach =
+                new GuidePage("kubernetes.md", AgentImageIT.class).block("command-line.yaml");
+        reach.assertSampleIsIn(shop.cluster().shell(Namespace.MANIFESTS, reach.text()));
+
         Files.writeString(directory.resolve("tokens"), TOKEN + " read\n");
         Path manifest =
                 Files.copy(

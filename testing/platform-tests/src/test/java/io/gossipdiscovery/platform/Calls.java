@@ -34,6 +34,10 @@ record Calls(List<Call> list) {
         return filter(Call::failed);
     }
 
+    Calls slowerThan(long millis) {
+        return filter(call -> call.millis() > millis);
+    }
+
     Calls answered() {
         return filter(call -> !call.failed());
     }

@@ -14,17 +14,22 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Runs the {@code kubectl} commands of deploy.md. */
+/**
+ * Runs the {@code kubectl} commands of deploy.md, and those of kubernetes.md that prepare the
+ * namespace.
+ */
 @ExtendWith(KubernetesExtension.class)
 class KubernetesGuideIT {
     private static final GuidePage PAGE = new GuidePage("deploy.md", KubernetesGuideIT.class);
 
     /** Runs the first commands of the guide, with which the {@link Shop} of all tests begins. */
     static Namespace deploy(Cluster cluster, String key) {
-        String writeKey = "echo " + key + " > cluster.key\n";
-        cluster.shell(Path.of("target"), writeKey + PAGE.block("create namespace").text());
+        GuidePage first = new GuidePage("kubernetes.md", KubernetesGuideIT.class);
+        String fixedKey = "openssl() { echo " + key + "; }\n";
+        cluster.shell(Path.of("target"), fixedKey + first.block("create namespace").text());
         Namespace namespace = new Namespace(cluster, "shop");
-        run(cluster, "cluster.yaml");
+        cluster.shell(Namespace.MANIFESTS, first.block("cluster.yaml").text());
+        first.assertAllBlocksUsed();
         run(cluster, "network-policy.yaml");
         run(cluster, "kubernetes.yaml");
         return namespace;

@@ -121,6 +121,14 @@ final class Namespace implements AutoCloseable {
                 .asString();
     }
 
+    void assertNoWarnings(List<String> pods) {
+        for (String pod : pods) {
+            assertThat(kubectl("logs", pod).lines())
+                    .as(pod)
+                    .noneMatch(it -> it.matches(".* (WARN|ERROR) .*"));
+        }
+    }
+
     /** Ends the process of a pod abruptly, and waits until its new container is ready. */
     void crashAndAwaitRestart(String pod) {
         int restarts = pod(pod).restarts();

@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Applies the overlay of lanes.md to a system in which storefront calls checkout, which calls
+ * Applies the overlay of kubernetes.md to a system in which storefront calls checkout, which calls
  * stock. The lab has no ingress controller, so the test follows the rules of the Ingresses itself.
  */
 @ExtendWith(KubernetesExtension.class)
@@ -28,7 +28,7 @@ class PreviewGuideIT {
     private static final String STAGING = "staging.example.com";
     private static final String FAILED = "failed";
 
-    private final GuidePage page = new GuidePage("lanes.md", PreviewGuideIT.class);
+    private final GuidePage page = new GuidePage("kubernetes.md", PreviewGuideIT.class);
 
     @TempDir Path manifests;
 

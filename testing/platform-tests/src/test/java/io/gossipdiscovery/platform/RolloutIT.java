@@ -25,6 +25,8 @@ class RolloutIT {
 
         replacePods(shop, traffic, "rollout", "restart", "deployment/orders");
 
+        shop.namespace().assertNoWarnings(shop.awaitOrders());
+
         traffic.stopAndAssertNoneFailed();
     }
 

@@ -30,7 +30,7 @@ class SwitchOffIT {
     private static final String OFF = "ENABLED=false";
     private static final String ON = "ENABLED-";
 
-    private final GuidePage page = new GuidePage("operate.md", SwitchOffIT.class);
+    private final GuidePage page = new GuidePage("kubernetes.md", SwitchOffIT.class);
 
     @TempDir Path manifests;
 

@@ -59,6 +59,7 @@ final class Load {
     }
 
     private static Call call(int round, Route route, RestClient client, HttpMethod method) {
+        long start = System.nanoTime();
         try {
             RestClient.RequestBodySpec request =
                     client.method(method)
@@ -67,10 +68,14 @@ final class Load {
                 request.body("an order");
             }
             String instance = request.retrieve().requiredBody(String.class);
-            return new Call(round, route, method.name(), false, instance);
+            return new Call(round, route, method.name(), false, instance, millisSince(start));
         } catch (RuntimeException e) {
             String error = NestedExceptionUtils.getMostSpecificCause(e).toString();
-            return new Call(round, route, method.name(), true, error);
+            return new Call(round, route, method.name(), true, error, millisSince(start));
         }
+    }
+
+    private static long millisSince(long startNanos) {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
     }
 }

@@ -37,6 +37,9 @@ class ProviderController {
     /** The client of the service to which this application passes its calls, if there is one. */
     private final @Nullable RestClient upstream;
 
+    private volatile boolean isFailing;
+    private volatile long delayMillis;
+
     ProviderController(
             Environment environment,
             ObjectProvider<StatusOverride> status,
@@ -66,13 +69,26 @@ class ProviderController {
         AvailabilityChangeEvent.publish(events, this, ReadinessState.REFUSING_TRAFFIC);
     }
 
+    /** Makes the work fail or take longer, while the probes still pass. */
+    @GetMapping("/fault")
+    void fault(
+            @RequestParam(defaultValue = "false") boolean fail,
+            @RequestParam(defaultValue = "0") long delay) {
+        isFailing = fail;
+        delayMillis = delay;
+    }
+
     /** Answers with the name of the pod or container that has done the work. */
     @RequestMapping("/work")
     String work(@RequestParam boolean close, HttpMethod method, HttpServletResponse response)
             throws InterruptedException {
-        Thread.sleep(WORK.toMillis());
+        Thread.sleep(WORK.toMillis() + delayMillis);
         if (close) {
             response.setHeader(HttpHeaders.CONNECTION, "close");
+        }
+        if (isFailing) {
+            response.setStatus(HttpServletResponse.SC_INTERNAL_SERVER_ERROR);
+            return hostName;
         }
         return upstream == null
                 ? hostName
