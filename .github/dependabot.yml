@@ -13,6 +13,14 @@ updates:
       - dependency-name: 'org.springframework*'
         update-types: ['version-update:semver-major']
 
+  - package-ecosystem: npm
+    directory: /site
+    schedule:
+      interval: monthly
+    groups:
+      site:
+        patterns: ['*']
+
   - package-ecosystem: github-actions
     directory: /
     schedule:
