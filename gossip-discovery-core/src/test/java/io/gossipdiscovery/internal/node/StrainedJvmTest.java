@@ -22,6 +22,7 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -53,6 +54,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
 /** The application uses up something that the whole JVM shares. Each test has a JVM of its own. */
@@ -60,8 +62,30 @@ import java.util.stream.Stream;
 class StrainedJvmTest {
     private static final Duration LONG = Duration.ofMinutes(1);
 
+    private static String classPath;
+
     @RegisterExtension final Nodes nodes = new Nodes();
     @TempDir Path folder;
+
+    /**
+     * Packs the folders of the class path into jars, as an application has them. Loading a class
+     * from a folder needs a file descriptor, and the JVM never tries again if that has failed.
+     */
+    @BeforeAll
+    static void packClasses(@TempDir Path jars) {
+        ToolProvider tool = ToolProvider.findFirst("jar").orElseThrow();
+        List<String> entries = new ArrayList<>();
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+            if (new File(entry).isDirectory()) {
+                String jar = jars.resolve(entries.size() + ".jar").toString();
+                assertThat(tool.run(System.out, System.err, "cf", jar, "-C", entry, ".")).isZero();
+                entries.add(jar);
+            } else {
+                entries.add(entry);
+            }
+        }
+        classPath = String.join(File.pathSeparator, entries);
+    }
 
     @Test
     void futuresCompleteWhileTheCommonPoolIsFull() throws Exception {
@@ -155,7 +179,7 @@ class StrainedJvmTest {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                System.getProperty("java.class.path"),
+                classPath,
                 main.getName(),
                 seed.self().address().toString());
         Process child =
