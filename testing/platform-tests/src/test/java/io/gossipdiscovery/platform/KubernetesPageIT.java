@@ -66,9 +66,10 @@ class KubernetesPageIT {
         write("cluster.key", shop.key());
         GuidePage.Block services = page.block("gossip services");
         Path jar = Path.of("../../extensions/cli/target/gossip.jar").toAbsolutePath();
+        // The exit code is 1 if an earlier test has removed a service in the last hour.
         String script =
                 """
-                gossip() { java -jar "%s" "$@"; }
+                gossip() { java -jar "%s" "$@" || [ $? -eq 1 ]; }
                 %s >/dev/null &
                 trap "kill $!" EXIT
                 curl -fsS --retry 30 --retry-connrefused --retry-delay 1 -H 'Accept: text/html' http://localhost:8080/actuator/gossip

@@ -20,8 +20,14 @@ import java.util.UUID;
 @ExtendWith(KubernetesExtension.class)
 class RolloutIT {
     @Test
-    void aRollingUpdateLosesNoCall(Shop shop) {
+    void aRollingUpdateLosesNoCallAndLogsNoWarning(Shop shop) {
         Traffic traffic = shop.callOrders();
+        // Just after a cold start, DNS still says that no pod is ready, which causes a warning.
+        String storefront = shop.awaitStorefront();
+        await("ready pods in DNS")
+                .until(
+                        () -> shop.namespace().get(storefront, "/resolve?name=shop-gossip-ready"),
+                        it -> !it.equals("[]"));
 
         replacePods(shop, traffic, "rollout", "restart", "deployment/orders");
 
