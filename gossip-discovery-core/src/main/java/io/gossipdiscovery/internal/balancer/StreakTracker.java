@@ -35,6 +35,7 @@ final class StreakTracker {
     private long failedNanos;
     private long endedNanos;
     private long successesInARow;
+    private boolean hasStartedSinceFailure;
 
     /** One bit for each call, which is set if it has failed. The lowest is the latest call. */
     private int failureBits;
@@ -51,6 +52,7 @@ final class StreakTracker {
     private long waitingSinceNanos;
 
     void started(long nowNanos) {
+        hasStartedSinceFailure = true;
         if (waiting++ == 0) {
             waitingSinceNanos = nowNanos;
         }
@@ -72,11 +74,16 @@ final class StreakTracker {
         }
         symptom = latest;
         failedNanos = nowNanos;
+        hasStartedSinceFailure = false;
         successesInARow = 0;
         add(1, nowNanos);
     }
 
     void succeeded(boolean isPrompt, long startNanos, long nowNanos) {
+        if (length > 0 && startNanos - beganNanos < 0 && !hasStartedSinceFailure) {
+            // The failures may have opened a circuit breaker. An older call cannot disprove that.
+            return;
+        }
         add(-1, nowNanos);
         if (isPrompt) {
             workedNanos = startNanos;
