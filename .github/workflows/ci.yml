@@ -79,6 +79,11 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      # The site needs a newer Node.js than Debian 12 has.
+      - if: matrix.suite == 'site'
+        uses: actions/setup-node@v5
+        with:
+          node-version: 22
       - env:
           SUITE: ${{ matrix.suite }}
         run: JAVA_25_HOME=${JAVA_HOME_25_X64:-} bash .ci/run --strict "$SUITE"

@@ -96,43 +96,6 @@ jobs:
           labels: ${{ steps.image.outputs.labels }}
           push: true
 
-  site:
-    needs: stage
-    runs-on: ubuntu-latest
-    permissions:
-      contents: read
-      pages: read
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-      - id: pages
-        uses: actions/configure-pages@v5
-      - env:
-          SITE_BASE: ${{ steps.pages.outputs.base_path }}/
-        run: ./dev site --batch-mode
-      - uses: actions/upload-pages-artifact@v4
-        with:
-          path: site/target/site
-
-  # A separate job, so that the packages of the site's build run without the right to publish.
-  publish-site:
-    needs: site
-    runs-on: ubuntu-latest
-    permissions:
-      pages: write
-      id-token: write
-    environment:
-      name: github-pages
-      url: ${{ steps.deployment.outputs.page_url }}
-    steps:
-      - id: deployment
-        uses: actions/deploy-pages@v4
-
   # The release is a draft, because the artifacts are not public until the owner publishes them at Maven Central.
   github-release:
     needs: stage

@@ -3,6 +3,7 @@
 #
 # Create the key that encrypts the traffic between nodes, and apply this file in the namespace "shop":
 #   openssl rand -base64 32 > cluster.key
+#   chmod 600 cluster.key
 #   kubectl create namespace shop
 #   kubectl --namespace shop create secret generic shop-gossip --from-file=key=cluster.key
 #   kubectl --namespace shop apply --filename cluster.yaml

@@ -41,8 +41,8 @@ export default defineConfig({
         search: { provider: 'local' },
         socialLinks: repositoryUrl ? [{ icon: 'github', link: repositoryUrl }] : [],
     },
-    buildEnd({ outDir }) {
-        checkAnchors(outDir);
+    buildEnd({ outDir, site }) {
+        checkAnchors(outDir, site.base);
         copyJavadoc(outDir);
     },
 });

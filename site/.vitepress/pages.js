@@ -54,8 +54,7 @@ export function resolveLink(page, href) {
 }
 
 /** Fails if a link names a heading that does not exist. VitePress itself checks only the pages. */
-export function checkAnchors(outDir) {
-    const base = process.env.SITE_BASE ?? '/';
+export function checkAnchors(outDir, base) {
     const built = new Map(filesIn(outDir, '.html').map((it) => [it, read(join(outDir, it))]));
     for (const [page, html] of built) {
         for (const [, path, anchor] of html.matchAll(/ href="(\/[^"#]*)?#([^"]+)"/g)) {

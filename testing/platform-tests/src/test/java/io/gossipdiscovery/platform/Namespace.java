@@ -121,12 +121,13 @@ final class Namespace implements AutoCloseable {
                 .asString();
     }
 
+    /** Returns the warnings and errors in the log of a pod. */
+    List<String> warnings(String pod) {
+        return kubectl("logs", pod).lines().filter(it -> it.matches(".* (WARN|ERROR) .*")).toList();
+    }
+
     void assertNoWarnings(List<String> pods) {
-        for (String pod : pods) {
-            assertThat(kubectl("logs", pod).lines())
-                    .as(pod)
-                    .noneMatch(it -> it.matches(".* (WARN|ERROR) .*"));
-        }
+        pods.forEach(pod -> assertThat(warnings(pod)).as(pod).isEmpty());
     }
 
     /** Ends the process of a pod abruptly, and waits until its new container is ready. */

@@ -28,11 +28,12 @@ class RolloutIT {
                 .until(
                         () -> shop.namespace().get(storefront, "/resolve?name=shop-gossip-ready"),
                         it -> !it.equals("[]"));
+        List<String> earlierWarnings = shop.namespace().warnings(storefront);
 
         replacePods(shop, traffic, "rollout", "restart", "deployment/orders");
 
         shop.namespace().assertNoWarnings(shop.awaitOrders());
-
+        assertThat(shop.namespace().warnings(storefront)).isEqualTo(earlierWarnings);
         traffic.stopAndAssertNoneFailed();
     }
 

@@ -70,14 +70,14 @@ class ServiceBenchmark {
 
         int first = traffic.round();
         namespace.kubectl("rollout", "restart", "deployment/orders");
-        List<String> old = shop.awaitOrders();
-        traffic.awaitServedBy(old);
+        List<String> updated = shop.awaitOrders();
+        traffic.awaitServedBy(updated);
         row("A rolling update: failed calls", traffic.callsFrom(first), Calls::failed);
 
         traffic.continueFor(SECONDS);
         namespace.kubectl("scale", "deployment/orders", "--replicas=" + (Shop.REPLICAS + 1));
         List<String> added = new ArrayList<>(namespace.awaitReady(Shop.ORDERS, Shop.REPLICAS + 1));
-        added.removeAll(old);
+        added.removeAll(updated);
         first = traffic.round();
         traffic.continueFor(60);
         row(
