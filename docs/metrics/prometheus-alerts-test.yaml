@@ -187,7 +187,7 @@ tests:
               gossip_service: stock
             exp_annotations:
               summary: Most calls from cart to stock fail
-              description: "2 of its instances report this. If several services fail, any cluster page shows where the failures begin."
+              description: "Instances that report this: 2. If several services fail, any cluster page shows where the failures begin."
 
   - name: each problem with a site causes one alert for the cluster
     interval: 1m

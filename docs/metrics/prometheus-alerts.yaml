@@ -14,7 +14,7 @@ groups:
           severity: critical
         annotations:
           summary: "Most calls from {{ $labels.gossip_application }} to {{ $labels.gossip_service }} fail"
-          description: "{{ $value }} of its instances report this. If several services fail, any cluster page shows where the failures begin."
+          description: "Instances that report this: {{ $value }}. If several services fail, any cluster page shows where the failures begin."
 
       - alert: GossipProblem
         expr: count by (gossip_cluster, namespace, kind) (gossip_problems{kind!="calls_fail"} > 0)

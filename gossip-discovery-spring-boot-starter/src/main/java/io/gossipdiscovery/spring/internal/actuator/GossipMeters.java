@@ -53,6 +53,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     /** Stands for the failing services beyond {@link #MAX_UNKNOWN_NAMES}. */
     private static final String OTHERS = "other services";
 
+    private static final String CALLS_FAILING = "gossip.calls.failing";
     private static final String SERVICE = "gossip.service";
     private static final String REJECTED = "rejected.";
 
@@ -140,7 +141,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         for (String service : failing(problems).distinct().toList()) {
             var gauge =
                     gauge(
-                                    "gossip.calls.failing",
+                                    CALLS_FAILING,
                                     running ->
                                             failing(running.diagnostics().problems())
                                                             .anyMatch(service::equals)
@@ -149,7 +150,13 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
                             .tag(SERVICE, service)
                             .description(
                                     "1 while most calls of this application to a service fail, for each service that has had this problem");
-            registries.forEach(gauge::register);
+            // Micrometer logs a warning if a gauge is registered twice.
+            registries.stream()
+                    .filter(
+                            it ->
+                                    it.find(CALLS_FAILING).tags(tags).tag(SERVICE, service).gauge()
+                                            == null)
+                    .forEach(gauge::register);
         }
     }
 

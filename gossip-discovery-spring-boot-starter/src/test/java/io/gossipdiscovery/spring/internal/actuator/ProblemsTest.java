@@ -106,6 +106,7 @@ class ProblemsTest {
                                                 "WARN Problem vets",
                                                 "INFO Problem ended stock",
                                                 "INFO Problem ended vets"));
+        assertThat(output.getOut()).doesNotContain("has been already registered");
     }
 
     private void assertShown(String... texts) {

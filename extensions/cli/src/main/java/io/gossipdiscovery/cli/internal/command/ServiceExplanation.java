@@ -118,10 +118,13 @@ final class ServiceExplanation {
     }
 
     private List<String> headline(List<String> without) {
+        if (selections.isEmpty()) {
+            return List.of(
+                    "No node has answered. Run this command where it reaches the nodes directly.");
+        }
         String count =
                 "%d of %d nodes would call %s."
-                        .formatted(
-                                selections.size() - without.size(), view.shared().size(), service);
+                        .formatted(selections.size() - without.size(), selections.size(), service);
         return without.isEmpty() || without.size() == selections.size()
                 ? List.of(count)
                 : List.of(
