@@ -28,6 +28,9 @@ final class StreakTracker {
      */
     private static final int CLEAN_SERIES = 10;
 
+    /** A longer pause ends such a series, because the calls may have stopped due to a fault. */
+    private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     private double score;
     private long length;
     private Symptom symptom = Symptom.ERROR;
@@ -45,6 +48,12 @@ final class StreakTracker {
 
     /** The same for the latest {@link #CLEAN_SERIES} before the streak. */
     private @Nullable Long cleanNanos;
+
+    /**
+     * When the latest outage ended. Circuit breakers that open and close can make the calls fail
+     * again soon afterwards, and the beginning of such a relapse is not the time of a fault.
+     */
+    private @Nullable Long outageNanos;
 
     /** The number of calls that have started since one last ended in the usual time. */
     private long waiting;
@@ -84,10 +93,17 @@ final class StreakTracker {
             // The failures may have opened a circuit breaker. An older call cannot disprove that.
             return;
         }
+        if (nowNanos - endedNanos > PAUSE_NANOS) {
+            successesInARow = 0;
+        }
+        if (length > 0 && at(false, nowNanos).isFailing()) {
+            outageNanos = nowNanos;
+        }
         add(-1, nowNanos);
         if (isPrompt) {
             workedNanos = startNanos;
-            if (++successesInARow >= CLEAN_SERIES && length == 0) {
+            boolean mayRelapse = outageNanos != null && nowNanos - outageNanos < MEMORY_NANOS;
+            if (++successesInARow >= CLEAN_SERIES && length == 0 && !mayRelapse) {
                 cleanNanos = workedNanos;
             }
         }

@@ -7,6 +7,8 @@ import io.gossipdiscovery.system.IncidentRun.Result;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +23,13 @@ class GeneratedIncidentsTest {
     @RandomSeeds(value = 100, countProperty = "sim.incidents")
     void eachStatementIsTrueAndFailingCallsAreTold(long seed) {
         results.add(new IncidentRun(seed).run());
+    }
+
+    /** Runs the seeds that have revealed a defect. */
+    @ParameterizedTest
+    @ValueSource(longs = {686176869, 110949380, 110949456, 110949551})
+    void earlierStatementsStayTrue(long seed) {
+        new IncidentRun(seed).run();
     }
 
     @AfterAll
