@@ -393,6 +393,7 @@ public final class Swim {
         context.listeners().notify(l -> l.processPaused(pauseNanos));
         failureDetector.wasPaused();
         membership.members().rejoinHandler().paused(pauseNanos);
+        applyMemberChanges();
         // After a very long pause, rejoin from scratch. Peers may soon forget the members that died
         // meanwhile, and this node would then reintroduce them as alive.
         if (pauseNanos >= context.config().nanos(FORGET_AFTER) / 2) {

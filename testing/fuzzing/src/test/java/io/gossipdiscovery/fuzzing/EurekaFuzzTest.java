@@ -62,6 +62,11 @@ class EurekaFuzzTest {
             new BridgeContext(
                     NODE, BridgeConfig.create(), CHANNEL.eventLoop(), new BridgeCounters());
 
+    static {
+        // Metadata keys become names of elements, which XML allows to be of any length.
+        XML.setProperty("jdk.xml.maxXMLNameLimit", Integer.MAX_VALUE);
+    }
+
     static Stream<byte[]> samples() {
         return Stream.of(
                         REGISTRATION,
