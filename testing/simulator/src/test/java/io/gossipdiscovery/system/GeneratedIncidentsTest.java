@@ -27,7 +27,7 @@ class GeneratedIncidentsTest {
 
     /** Runs the seeds that have revealed a defect. */
     @ParameterizedTest
-    @ValueSource(longs = {686176869, 110949380, 110949456, 110949551})
+    @ValueSource(longs = {686176869, 110949380, 110949456, 110949551, 658716551})
     void earlierStatementsStayTrue(long seed) {
         new IncidentRun(seed).run();
     }

@@ -157,7 +157,7 @@ final class Statements {
 
     /**
      * Returns whether a fault has made a pod's calls to a service fail until a moment ago, or in
-     * one of the last two that it has made before.
+     * one of the last two that it has started before.
      */
     private boolean fails(Pod pod, String service, Incident fault) {
         List<Attempt> all = pod.attempts.getOrDefault(service, List.of());
@@ -165,14 +165,13 @@ final class Statements {
         if (fault == Incident.NONE) {
             return hasSeries(List.of(pod), service) || hasSeries(pod.application.pods, service);
         }
-        int earlier = 0;
-        for (int i = all.size() - 1; i >= 0 && earlier < 2; i--) {
-            if (all.get(i).failure() == fault) {
-                return true;
-            }
-            earlier += all.get(i).end().compareTo(recently) < 0 ? 1 : 0;
-        }
-        return false;
+        Stream<Attempt> earlier =
+                all.stream()
+                        .filter(it -> it.end().compareTo(recently) < 0)
+                        .sorted(Comparator.comparing(Attempt::start).reversed())
+                        .limit(2);
+        return attemptsSince(pod, service, recently).stream().anyMatch(it -> it.failure() == fault)
+                || earlier.anyMatch(it -> it.failure() == fault);
     }
 
     /**
