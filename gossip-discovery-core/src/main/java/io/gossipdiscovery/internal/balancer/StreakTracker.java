@@ -28,7 +28,10 @@ final class StreakTracker {
      */
     private static final int CLEAN_SERIES = 10;
 
-    /** A longer pause ends such a series, because the calls may have stopped due to a fault. */
+    /**
+     * A longer pause between calls ends a {@link #CLEAN_SERIES}, because a fault may have caused
+     * it.
+     */
     private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private double score;
@@ -90,7 +93,8 @@ final class StreakTracker {
 
     void succeeded(boolean isPrompt, long startNanos, long nowNanos) {
         if (length > 0 && startNanos - beganNanos < 0 && !hasStartedSinceFailure) {
-            // The failures may have opened a circuit breaker. An older call cannot disprove that.
+            // No call has started since the failures, so a circuit breaker may be open. The success
+            // of a call that began before them does not show that calls work again.
             return;
         }
         if (nowNanos - endedNanos > PAUSE_NANOS) {

@@ -77,7 +77,7 @@ public final class SecretFile {
         String contents = read();
         if (isReadableByAll() && !isKubernetesVolume() && WARNED.add(name)) {
             log.warn(
-                    "All users of this machine may read {}. Use chmod o-r, or defaultMode for a subPath on Kubernetes",
+                    "All users of this machine may read {}. Use chmod o-r. On Kubernetes, set the defaultMode of its volume",
                     error.apply(description).getMessage());
         }
         return contents;

@@ -118,9 +118,9 @@ final class ServiceExplanation {
     }
 
     private List<String> headline(List<String> without) {
-        if (selections.isEmpty()) {
+        if (selections.isEmpty() && !view.shared().isEmpty()) {
             return List.of(
-                    "No node has answered. Run this command where it reaches the nodes directly.");
+                    "No node answers at its own address. Run this command inside the cluster's network.");
         }
         String count =
                 "%d of %d nodes would call %s."
