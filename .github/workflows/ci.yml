@@ -9,6 +9,11 @@ on:
     - cron: '17 3 * * 1'
   workflow_dispatch:
   workflow_call:
+    inputs:
+      search:
+        description: Runs the search for new faults instead of the checks.
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -31,10 +36,11 @@ jobs:
       - id: list
         shell: bash
         env:
+          IS_SEARCH: ${{ inputs.search }}
           IS_RELEASE: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag' }}
         run: |
           options=(--list)
-          if [ "$IS_RELEASE" = true ]; then options+=(--release); fi
+          if [ "$IS_SEARCH" = true ]; then options+=(--search); elif [ "$IS_RELEASE" = true ]; then options+=(--release); fi
           all=$(bash .ci/run "${options[@]}" | jq --raw-input . | jq --slurp .)
           platforms=$(jq --compact-output 'map(select(test("^(kubernetes|compose)")))' <<<"$all")
           suites=$(jq --compact-output --argjson platforms "$platforms" '. - $platforms' <<<"$all")
@@ -71,6 +77,7 @@ jobs:
       # Consul, Traefik and actionlint come from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
         with:
+          micromamba-version: 2.9.0-0
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
       # Debian 12 has no JDK 25.
@@ -96,6 +103,7 @@ jobs:
             **/failsafe-reports
             sample-app/target/logs
             testing/registry-tests/target/clients
+            testing/fuzzing/src/test/resources
 
   # These suites use the runner's Docker engine, so they do not run in a container.
   platform:
@@ -145,6 +153,7 @@ jobs:
   # The two commands of the README, with nothing but a JDK and Maven.
   readme:
     name: readme (${{ matrix.os }})
+    if: ${{ !inputs.search }}
     strategy:
       fail-fast: false
       matrix:
@@ -174,7 +183,7 @@ jobs:
   # The one check that main requires. It fails unless all suites have passed. Only the release checks have platform suites.
   passed:
     needs: [suite, platform, readme]
-    if: always()
+    if: always() && !inputs.search
     runs-on: ubuntu-latest
     steps:
       - env:

@@ -61,41 +61,6 @@ jobs:
           name: assets
           path: target/assets
 
-  image:
-    needs: stage
-    runs-on: ubuntu-latest
-    permissions:
-      contents: read
-      packages: write
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-      - uses: actions/download-artifact@v5
-        with:
-          name: assets
-          path: assets
-      - run: install -D --mode 644 assets/*.jar extensions/cli/target/gossip.jar
-      - uses: docker/setup-buildx-action@v3
-      - uses: docker/login-action@v3
-        with:
-          registry: ghcr.io
-          username: ${{ github.actor }}
-          password: ${{ github.token }}
-      - id: image
-        uses: docker/metadata-action@v5
-        with:
-          images: ghcr.io/${{ github.repository }}/agent
-          tags: type=semver,pattern={{version}}
-          flavor: latest=false
-      - uses: docker/build-push-action@v6
-        with:
-          context: extensions/cli
-          platforms: linux/amd64,linux/arm64
-          tags: ${{ steps.image.outputs.tags }}
-          labels: ${{ steps.image.outputs.labels }}
-          push: true
-
   # The release is a draft, because the artifacts are not public until the owner publishes them at Maven Central.
   github-release:
     needs: stage
