@@ -216,6 +216,7 @@ final class Checks {
         if (seen.control.stream().anyMatch(this::expiresByItsLease)) {
             seen.control = List.of();
         }
+        seen.control = seen.control.stream().filter(it -> !isHiddenFromNewLinkNodes(it)).toList();
         checkExpiry(caller, selection, seen);
         checkRemovals(caller, selection, seen);
         checkLoad(caller, selection, seen);
@@ -251,6 +252,33 @@ final class Checks {
                     "Rule 2: all calls of %s to %s fail, but it reports %s"
                             .formatted(caller.process, service, problems));
         }
+    }
+
+    /**
+     * A stated exception from rule 1: all link nodes of another site have started during a fault of
+     * gossip, and have found other instances of their site, but not this one.
+     */
+    private boolean isHiddenFromNewLinkNodes(Program program) {
+        if (program.site.equals(home.name) || !faults.isActive(Scope.GOSSIP)) {
+            return false;
+        }
+        SimSite site = Objects.requireNonNull(world.names.get(program.site));
+        List<SimLinkNode> serving =
+                site.linkNodes.stream().filter(it -> it.process.isServing()).toList();
+        return serving.stream()
+                        .allMatch(
+                                it ->
+                                        faults.hasLasted(Scope.GOSSIP, world.since(it.startedAt))
+                                                && !lists(it, program))
+                && serving.stream()
+                        .anyMatch(
+                                it ->
+                                        !it.process.joinStatus().isJoining()
+                                                && !it.process.catalog().services().isEmpty());
+    }
+
+    private boolean lists(SimLinkNode node, Program program) {
+        return programsOf(node.process.catalog().all(program.service())).contains(program);
     }
 
     /** An exemption: an address is reused between two checks, so that none found it closed. */

@@ -4,6 +4,7 @@ import io.gossipdiscovery.sim.runtime.RandomSeeds;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,12 @@ class GeneratedSystemsTest {
     @ValueSource(longs = {1104, 1394, 10081, 169427100, 169427200})
     void earlierViolationsStayFixed(long seed) {
         noRuleIsBroken(seed);
+    }
+
+    /** In this run, all link nodes of a site restart while they cannot gossip with an instance. */
+    @Test
+    void anInstanceThatNoLinkNodeHasHeardOfMayBeLost() {
+        noRuleIsBroken(110949806);
     }
 
     /** {@code -Dsim.systems=3000} runs more of them. */

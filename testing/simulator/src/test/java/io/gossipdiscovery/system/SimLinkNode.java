@@ -30,6 +30,7 @@ final class SimLinkNode implements LinkNetwork {
     private static final long ONE_WAY_MILLIS = 20;
 
     final NodeProcess process;
+    final Duration startedAt;
 
     private final World world;
     private final List<Link> links;
@@ -38,6 +39,7 @@ final class SimLinkNode implements LinkNetwork {
     SimLinkNode(NodeProcess process, SiteSettings settings) {
         this.process = process;
         world = process.world;
+        startedAt = world.now();
         LinkContext context =
                 new LinkContext(
                         process,

@@ -165,13 +165,29 @@ final class Statements {
         if (fault == Incident.NONE) {
             return hasSeries(List.of(pod), service) || hasSeries(pod.application.pods, service);
         }
-        Stream<Attempt> earlier =
-                all.stream()
-                        .filter(it -> it.end().compareTo(recently) < 0)
-                        .sorted(Comparator.comparing(Attempt::start).reversed())
-                        .limit(2);
-        return attemptsSince(pod, service, recently).stream().anyMatch(it -> it.failure() == fault)
-                || earlier.anyMatch(it -> it.failure() == fault);
+        List<Attempt> recent = attemptsSince(pod, service, recently);
+        List<Attempt> earlier = lastTwoStarted(all.subList(0, all.size() - recent.size()));
+        return Stream.concat(recent.stream(), earlier.stream())
+                .anyMatch(it -> it.failure() == fault);
+    }
+
+    /**
+     * Returns the two attempts that have started last, from a list that is ordered by their end.
+     */
+    private static List<Attempt> lastTwoStarted(List<Attempt> attempts) {
+        List<Attempt> last = List.of();
+        for (int i = attempts.size() - 1; i >= 0; i--) {
+            Attempt attempt = attempts.get(i);
+            if (last.size() == 2 && attempt.end().compareTo(last.get(1).start()) < 0) {
+                break; // all remaining attempts had ended before these two started
+            }
+            last =
+                    Stream.concat(Stream.of(attempt), last.stream())
+                            .sorted(Comparator.comparing(Attempt::start).reversed())
+                            .limit(2)
+                            .toList();
+        }
+        return last;
     }
 
     /**
