@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -31,6 +31,8 @@ import java.util.stream.Stream;
  */
 @Tag("slow")
 class WiretapTest {
+    private static final Random RANDOM = new Random(Long.getLong("sim.seed", 1));
+
     private static final int NODES = 4;
     private static final Address ATTACKER = Address.parse("127.0.0.66:7946");
 
@@ -151,6 +153,6 @@ class WiretapTest {
     }
 
     private static int random(int bound) {
-        return ThreadLocalRandom.current().nextInt(bound);
+        return RANDOM.nextInt(bound);
     }
 }

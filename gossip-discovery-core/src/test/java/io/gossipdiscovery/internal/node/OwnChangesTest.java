@@ -22,7 +22,7 @@ class OwnChangesTest {
 
     @Test
     void aNodeSeesEachOfItsChangesAtOnceAndAPeerSeesTheLast() {
-        long seed = Long.getLong("sim.seed", new Random().nextLong());
+        long seed = Long.getLong("sim.seed", 1);
         Random random = new Random(seed);
         GossipDiscovery node = nodes.start();
         GossipDiscovery peer = nodes.start(node);

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -52,7 +51,7 @@ class ForeignTrafficIT {
     }
 
     private ChildProcess startForeignProgram() throws InterruptedException {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("sim.seed", 1);
         System.out.println("Seed of the random bytes: " + seed);
         List<String> arguments = List.of("" + FOREIGN, "" + NODES, "" + seed);
         ChildProcess program =
