@@ -101,7 +101,11 @@ public final class DnsAnswers {
     private final SOARecord soa;
 
     public DnsAnswers(BridgeContext context, BooleanSupplier isReady) {
-        resolver = BackgroundResolver.forInstances(context.node());
+        this(context, isReady, BackgroundResolver.forInstances(context.node()));
+    }
+
+    DnsAnswers(BridgeContext context, BooleanSupplier isReady, BackgroundResolver resolver) {
+        this.resolver = resolver;
         hosts = new DnsCache(resolver, Duration.ofSeconds(5));
         this.context = context;
         this.isReady = isReady;

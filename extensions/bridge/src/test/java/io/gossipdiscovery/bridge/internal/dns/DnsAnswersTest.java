@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.bridge.internal.dns.DnsAnswers.Transport;
 import io.gossipdiscovery.bridge.internal.registry.Nodes;
+import io.gossipdiscovery.bridge.internal.runtime.BackgroundResolver;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -25,9 +26,11 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 class DnsAnswersTest {
@@ -156,16 +159,33 @@ class DnsAnswersTest {
 
     @Test
     void aHostNameFailsUntilItsAddressIsKnown() throws IOException {
-        Message query = query("named.service.consul", Type.A);
-        assertThat(ask(query).getRcode()).isEqualTo(Rcode.SERVFAIL);
+        byte[] query = query("named.service.consul", Type.A).toWire();
+        CompletableFuture<List<InetAddress>> lookup = new CompletableFuture<>();
+        try (BackgroundResolver resolver = new BackgroundResolver("names", name -> lookup.join())) {
+            DnsAnswers waiting = new DnsAnswers(bridge.context, () -> true, resolver);
+            assertThat(new Message(waiting.answer(query, Transport.UDP)).getRcode())
+                    .isEqualTo(Rcode.SERVFAIL);
 
-        Nodes.await()
-                .until(
-                        () ->
-                                (answers.answer(query.toWire(), Transport.UDP)[3] & 15)
-                                        == Rcode.NOERROR);
+            lookup.complete(List.of(InetAddress.getByName("127.0.0.7")));
 
-        assertThat(data(ask(query), Section.ANSWER)).containsExactly("127.0.0.1");
+            assertThat(awaitAddresses(waiting, query)).containsExactly("127.0.0.7");
+        }
+    }
+
+    @Test
+    void aHostNameIsLookedUp() {
+        byte[] query = query("named.service.consul", Type.A).toWire();
+
+        assertThat(awaitAddresses(answers, query)).containsExactly("127.0.0.1");
+    }
+
+    private static List<String> awaitAddresses(DnsAnswers from, byte[] query) {
+        Message answer =
+                Nodes.await()
+                        .until(
+                                () -> new Message(from.answer(query, Transport.UDP)),
+                                it -> it.getRcode() == Rcode.NOERROR);
+        return data(answer, Section.ANSWER);
     }
 
     @Test
