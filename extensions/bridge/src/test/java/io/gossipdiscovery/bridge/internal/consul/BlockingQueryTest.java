@@ -21,12 +21,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 class BlockingQueryTest {
     private static final String ORDERS = "/v1/health/service/orders";
@@ -38,6 +38,20 @@ class BlockingQueryTest {
     private final BlockingQueue<CompletableFuture<Response>> waiting = new LinkedBlockingQueue<>();
 
     private InetSocketAddress address;
+
+    /**
+     * Counts the threads that are created by a thread which has set a value. The node and the HTTP
+     * client may start threads of their own at any time.
+     */
+    private static final class ThreadCounter extends InheritableThreadLocal<Boolean> {
+        final AtomicInteger created = new AtomicInteger();
+
+        @Override
+        protected Boolean childValue(Boolean value) {
+            created.incrementAndGet();
+            return value;
+        }
+    }
 
     @BeforeEach
     void start() {
@@ -168,7 +182,8 @@ class BlockingQueryTest {
                 ConnectionQuotas.Limits.standard().connections() > 6000,
                 "needs more file descriptors");
         long index = index(bridge.get(ORDERS));
-        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        ThreadCounter threads = new ThreadCounter();
+        bridge.context.loop().submit(() -> threads.set(true)).sync();
         List<Socket> sockets = new ArrayList<>();
         List<CompletableFuture<Response>> answers = new ArrayList<>();
         try {
@@ -180,7 +195,7 @@ class BlockingQueryTest {
                     answers.add(nextWaiting());
                 }
             }
-            assertThat(before).containsAll(Thread.getAllStackTraces().keySet());
+            assertThat(threads.created).hasValue(0);
             assertThat(answers).noneMatch(CompletableFuture::isDone);
 
             bridge.register(FIRST.withPort(4711));
