@@ -237,14 +237,16 @@ class OutsiderTest {
     /** Otherwise, a stranger could make the nodes flood another host. */
     @Test
     void withAKeyABystanderGetsLessThanTheStrangerSends() throws IOException {
+        // A node limits the rate of its refusals, and other tests use up those of the shared nodes.
         try (DatagramSocket bystander = new DatagramSocket(new InetSocketAddress("127.0.0.1", 0));
+                TappedCluster fresh = new TappedCluster(KEY, 2);
                 TappedCluster plain = cluster(PLAIN)) {
             bystander.setSoTimeout(20_000);
             Address address = address(bystander.getLocalSocketAddress());
             Message ping = new Message.Ping(1, 1, 0);
             DatagramPacket packet = new DatagramPacket(new byte[1500], 1500);
 
-            new Outsider(encrypted).send(TransportKind.UDP, address, encrypted.node(1), ping);
+            new Outsider(fresh).send(TransportKind.UDP, address, fresh.node(1), ping);
             bystander.receive(packet);
             assertThat(packet.getLength()).isEqualTo(4);
             assertThat(PacketCipher.isRefusal(ByteBuffer.wrap(packet.getData(), 0, 4))).isTrue();

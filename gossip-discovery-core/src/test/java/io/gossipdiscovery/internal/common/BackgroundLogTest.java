@@ -31,9 +31,14 @@ class BackgroundLogTest {
                         new OutputStream() {
                             @Override
                             public void write(int value) {
-                                isBlocked.complete(null);
-                                unblock.join();
                                 written.write(value);
+                                // Lines of earlier tests may still be queued. They must pass,
+                                // so that the queue is empty when the log blocks.
+                                if (!isBlocked.isDone()
+                                        && written.toString().endsWith("The first line")) {
+                                    isBlocked.complete(null);
+                                    unblock.join();
+                                }
                             }
                         }));
         log.warn("The first line");
