@@ -14,7 +14,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,14 +36,10 @@ class PeerSearchTest {
     }
 
     @Test
-    void eachSeedIsExplained() throws IOException {
-        int port;
-        try (ServerSocket free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
+    void eachSeedIsExplained() {
         RunningNode other = nodes.startWith(config -> config.cluster("other"));
         String stranger = other.self().address().toString();
-        String gone = "127.0.0.1:" + port;
+        String gone = "127.0.0.1:1"; // never assigned as a free port
         RunningNode node = nodes.startWith(config -> config.seeds(gone, stranger));
         Await.until(
                 "both reasons are known",

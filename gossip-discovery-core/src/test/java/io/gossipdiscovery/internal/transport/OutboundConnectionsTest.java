@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.transport;
 
+import static io.gossipdiscovery.internal.transport.RecordingEnd.REFUSING;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.message.TransportKind;
@@ -37,10 +39,9 @@ class OutboundConnectionsTest {
     @Test
     void aRefusedConnectionIsReported() throws IOException {
         RecordingEnd one = end();
-        RecordingEnd gone = end();
-        gone.eventLoop.close();
-        one.send(TransportKind.TCP, gone.address, PACKET);
-        Await.until("reported", () -> one.refused.equals(List.of(gone.address)));
+
+        one.send(TransportKind.TCP, REFUSING, PACKET);
+        Await.until("reported", () -> one.refused.equals(List.of(REFUSING)));
         assertThat(one.delivered).isEmpty();
         assertThat(one.count("tcp.failed")).isEqualTo(1);
     }
@@ -82,10 +83,9 @@ class OutboundConnectionsTest {
     @Test
     void aLifelineThatCannotBeOpenedIsBroken() throws IOException {
         RecordingEnd one = end();
-        RecordingEnd gone = end();
-        gone.eventLoop.close();
-        one.openLifeline(gone.address, PACKET);
-        Await.until("reported", () -> one.broken.equals(List.of(gone.address)));
+
+        one.openLifeline(REFUSING, PACKET);
+        Await.until("reported", () -> one.broken.equals(List.of(REFUSING)));
         assertThat(one.count("lifelines.opened")).isZero();
     }
 
@@ -96,13 +96,11 @@ class OutboundConnectionsTest {
         one.openLifeline(two.address, PACKET);
         Await.until("its packet arrives", () -> two.arrivals.size() == 1);
         one.closeLifeline(two.address);
-        Await.until(
-                "its place is free again",
-                () -> {
-                    one.openLifeline(two.address, PACKET);
-                    return two.arrivals.size() > 1;
-                });
-        assertThat(one.broken.size()).isLessThan(two.rejections.size() + 1);
+        one.openLifeline(two.address, PACKET);
+
+        Await.until("the next lifeline has its place", () -> two.arrivals.size() == 2);
+        one.awaitNextIteration();
+        assertThat(one.broken).isEmpty();
     }
 
     @Test

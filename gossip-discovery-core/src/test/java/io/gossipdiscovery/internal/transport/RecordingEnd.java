@@ -17,6 +17,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class RecordingEnd implements TransportListener {
     record Arrival(TransportKind kind, Address from, ByteBuffer packet) {}
 
+    /**
+     * Refuses connections. Unlike a port that a test has closed, the system never assigns this one
+     * to another process that asks for a free port.
+     */
+    static final Address REFUSING = Address.parse("127.0.0.1:1");
+
     final EventLoopThread eventLoop;
     final List<Arrival> arrivals = new CopyOnWriteArrayList<>();
     final List<DropReason> rejections = new CopyOnWriteArrayList<>();

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.transport;
 
+import static io.gossipdiscovery.internal.transport.RecordingEnd.REFUSING;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -91,11 +93,10 @@ class TransportTest {
     @Test
     void aRefusedConnectionMakesRoomForAnother() throws IOException {
         RecordingEnd one = end(new Limit().outbound(1));
-        RecordingEnd gone = end();
-        gone.eventLoop.close();
-        one.send(TransportKind.TCP, gone.address, new byte[10]);
+
+        one.send(TransportKind.TCP, REFUSING, new byte[10]);
         Await.until("the first fails", () -> one.count("tcp.failed") == 1);
-        one.send(TransportKind.TCP, gone.address, new byte[10]);
+        one.send(TransportKind.TCP, REFUSING, new byte[10]);
         Await.until("the second fails", () -> one.count("tcp.failed") == 2);
         assertThat(one.count("tcp.dropped")).isZero();
     }
@@ -209,22 +210,10 @@ class TransportTest {
     @Test
     void finishedConnectionsLeaveNoSocketOpen() throws IOException {
         List<Channel> sockets = new CopyOnWriteArrayList<>();
-        OpenSockets recording =
-                new OpenSockets() {
-                    @Override
-                    <S extends Closeable> S add(S socket) {
-                        if (socket instanceof Channel channel) {
-                            sockets.add(channel);
-                        }
-                        return super.add(socket);
-                    }
-                };
-        eventLoops.add(new EventLoopThread(recording, new Counters()));
-        RecordingEnd one = new RecordingEnd(eventLoops.get(0), TcpLimits.DEFAULT);
+        RecordingEnd one = new RecordingEnd(recordingSocketsIn(sockets), TcpLimits.DEFAULT);
         one.send(TransportKind.TCP, one.address, new byte[] {1});
-        RecordingEnd gone = end();
-        gone.eventLoop.close();
-        one.send(TransportKind.TCP, gone.address, new byte[] {1});
+
+        one.send(TransportKind.TCP, REFUSING, new byte[] {1});
         one.openLifeline(one.address, new byte[] {1});
         guest(one).close();
         Await.until(
@@ -267,12 +256,13 @@ class TransportTest {
     @Test
     void noPortStaysOpenIfUdpOrTcpIsTaken() throws IOException {
         InetAddress ip = InetAddress.getByName("127.0.0.1");
-        EventLoopThread eventLoop = opened();
+        List<Channel> sockets = new CopyOnWriteArrayList<>();
+        EventLoopThread eventLoop = recordingSocketsIn(sockets);
         try (DatagramSocket taken = new DatagramSocket(new InetSocketAddress(ip, 0))) {
             int port = taken.getLocalPort();
             assertThatThrownBy(() -> SocketTransport.bind(eventLoop, ip, port, TcpLimits.DEFAULT))
                     .isInstanceOf(IOException.class);
-            Await.until("TCP is free again", () -> isFree(ip, port));
+            assertThat(sockets).isNotEmpty().noneMatch(Channel::isOpen);
         }
     }
 
@@ -299,6 +289,22 @@ class TransportTest {
         return new RecordingEnd(opened(), limit.limits);
     }
 
+    private EventLoopThread recordingSocketsIn(List<Channel> sockets) {
+        OpenSockets recording =
+                new OpenSockets() {
+                    @Override
+                    <S extends Closeable> S add(S socket) {
+                        if (socket instanceof Channel channel) {
+                            sockets.add(channel);
+                        }
+                        return super.add(socket);
+                    }
+                };
+        EventLoopThread eventLoop = new EventLoopThread(recording, new Counters());
+        eventLoops.add(eventLoop);
+        return eventLoop;
+    }
+
     private EventLoopThread opened() {
         EventLoopThread eventLoop = EventLoopThread.open(new Counters());
         eventLoops.add(eventLoop);
@@ -316,14 +322,6 @@ class TransportTest {
         guest.connect(new InetSocketAddress(end.address.inet(), end.address.port()));
         guest.setSoTimeout(20_000);
         return guest;
-    }
-
-    private static boolean isFree(InetAddress ip, int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, ip)) {
-            return socket.isBound();
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     private static boolean isClosed(Socket guest) {

@@ -238,10 +238,7 @@ class CommandsTest {
         assertThat(noKey.code()).isEqualTo(3);
         assertThat(noKey.err()).contains(Gossip.KEY_VARIABLE, "--key-file").hasLineCount(1);
 
-        Address unused;
-        try (TestCluster other = new TestCluster("")) {
-            unused = other.start("cart", "").self().address();
-        }
+        Address unused = Address.parse("127.0.0.1:1"); // never assigned as a free port
         Result refused = cluster.run("members", "--seed", unused.toString());
         assertThat(refused.code()).isEqualTo(3);
         assertThat(refused.err())
