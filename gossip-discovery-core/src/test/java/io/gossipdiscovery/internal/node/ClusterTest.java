@@ -148,6 +148,9 @@ class ClusterTest {
                                         .seeds(one.self().address().toString()));
         again.register(instance("cart", "after"));
         awaitListed(one, "cart", "after");
+        Await.until(
+                "the members follow the catalog",
+                () -> one.members().stream().noneMatch(it -> it.id().equals(before)));
         assertThat(again.self().address()).isEqualTo(before.address());
         assertThat(again.self().generation()).isGreaterThan(before.generation());
         assertThat(member(one, before.address()).orElseThrow().id()).isEqualTo(again.self());

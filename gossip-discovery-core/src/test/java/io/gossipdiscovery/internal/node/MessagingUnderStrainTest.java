@@ -137,7 +137,7 @@ class MessagingUnderStrainTest {
                                                 NOTHING,
                                                 any -> true,
                                                 (member, answer) -> release.join(),
-                                                Duration.ofMillis(20))
+                                                LONG)
                                         .join();
                             }
                         })

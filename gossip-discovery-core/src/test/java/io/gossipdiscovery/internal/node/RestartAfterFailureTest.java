@@ -56,6 +56,7 @@ class RestartAfterFailureTest {
         NodeId before = node.self();
         Queue<Integer> listed = new ConcurrentLinkedQueue<>();
         node.watch(catalog -> listed.add(catalog.all("stock").size()));
+        Await.until("the watcher is called", () -> !listed.isEmpty());
 
         fail();
         node.register(Nodes.instance("cart", "2"));

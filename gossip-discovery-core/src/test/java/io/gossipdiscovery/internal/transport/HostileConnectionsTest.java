@@ -77,6 +77,7 @@ class HostileConnectionsTest {
         Socket stranger = connect(node);
         stranger.getOutputStream().write(LARGE, 0, 10);
         Await.until("it is closed", () -> !canWrite(stranger));
+        node.awaitNextIteration(); // the node closes the connection before it reports the reason
         assertThat(node.rejections).containsExactly(DropReason.TRUNCATED);
     }
 

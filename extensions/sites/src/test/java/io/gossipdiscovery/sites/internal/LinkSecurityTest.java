@@ -234,9 +234,11 @@ class LinkSecurityTest {
         Path there = sites.file(next, old);
         LinkNode rotating = sites.start(us, us(LinkText.of("eu", there).withExport(ORDERS)));
         List<Integer> keyIds = new CopyOnWriteArrayList<>();
+        List<byte[]> requests = new CopyOnWriteArrayList<>();
         Proxy.Rule rule =
                 request -> {
                     keyIds.add(Arrays.hashCode(Arrays.copyOf(request, 5)));
+                    requests.add(request);
                     return post(url(rotating), request);
                 };
         URI url = sites.closing(new Proxy(rule)).url();
@@ -253,6 +255,8 @@ class LinkSecurityTest {
 
         assertThat(count(rotating, "requests.denied")).isZero();
         assertThat(count(importer, "answers.invalid")).isZero();
+        // The first request has the old key, and is denied once the exporter has read its file.
+        await().until(() -> post(url(rotating), requests.get(0)).status() == 403);
         expect("us uses another key, or has no link to eu", url(rotating)).run();
     }
 

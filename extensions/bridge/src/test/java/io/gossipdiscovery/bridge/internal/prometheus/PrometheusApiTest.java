@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonParser;
 
 import io.gossipdiscovery.bridge.internal.http.Response;
+import io.gossipdiscovery.bridge.internal.registry.Nodes;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.MonitoredInstance;
@@ -67,6 +68,8 @@ class PrometheusApiTest {
             bridge.await(() -> bridge.node.catalog().all("orders").size() == 1);
         }
         bridge.await(() -> bridge.node.catalog().all("orders").isEmpty());
+        // The end of an instance is recorded a moment after the catalog has changed.
+        Nodes.await().until(() -> !bridge.node.diagnostics().terminatedInstances().isEmpty());
         Instant later = Instant.now().plus(Duration.ofMinutes(16));
         assertThat(bridge.node.diagnostics().monitoredInstances(later))
                 .extracting(MonitoredInstance::status)

@@ -80,8 +80,8 @@ class LaneCommandTest {
         inLane.externalInstances()
                 .announce(ProblemKind.BRIDGE_OPEN, Optional.of("It has no token."));
         TestCluster.await(() -> !inLane.diagnostics().problems().isEmpty());
+        TestCluster.await(() -> shared.members().stream().anyMatch(it -> !it.problems().isEmpty()));
 
-        assertThat(shared.members()).anyMatch(it -> !it.problems().isEmpty());
         assertThat(shared.diagnostics().problems()).isEmpty();
         assertThat(cluster.run("members").code()).isZero();
         assertThat(cluster.run("settings").code()).isZero();

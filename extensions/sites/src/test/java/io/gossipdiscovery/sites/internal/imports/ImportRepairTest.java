@@ -51,9 +51,10 @@ class ImportRepairTest {
     }
 
     private void announce(GossipDiscovery other, State state) {
-        other.externalInstances()
-                .announce(new SiteLink("eu", "us", 0, state, Instant.EPOCH, Duration.ZERO, ""));
-        await().until(() -> node.catalog().sites().stream().anyMatch(it -> it.state() == state));
+        SiteLink link = new SiteLink("eu", "us", 0, state, Instant.EPOCH, Duration.ZERO, "");
+        other.externalInstances().announce(link);
+        // The repair also reads the members, which are updated a moment after the catalog.
+        await().until(() -> node.members().stream().anyMatch(it -> it.links().contains(link)));
     }
 
     @Test
