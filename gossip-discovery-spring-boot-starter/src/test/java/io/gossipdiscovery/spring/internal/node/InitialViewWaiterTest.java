@@ -57,7 +57,7 @@ class InitialViewWaiterTest {
 
     @AfterEach
     void close() {
-        logging.setLogLevel("io.gossipdiscovery", null);
+        logging.setLogLevel("io.gossipdiscovery", LogLevel.WARN); // as in logback-test.xml
         node.close();
     }
 
@@ -126,8 +126,11 @@ class InitialViewWaiterTest {
     @Test
     void aNodeWithoutSeedsKnowsThatItIsAlone(CapturedOutput output) {
         seeds.set(List.of());
+        GossipDiscoveryClient client = client(Duration.ZERO);
+        await().atMost(LIMIT).until(() -> node.discovery().diagnostics().joinStatus().hasView());
 
-        assertThat(client(Duration.ZERO).getInstances("stock")).isEmpty();
+        assertThat(node.isCatalogReady("stock")).isTrue();
+        assertThat(client.getInstances("stock")).isEmpty();
 
         assertThat(output).doesNotContain("A lookup of");
     }
@@ -168,10 +171,15 @@ class InitialViewWaiterTest {
                     List.of(SILENT_SEED.get(0).toString(), first.self().address().toString());
             node = new NodeLifecycle(config.seeds(local), Duration.ZERO);
 
-            new InitialViewWaiter(node.discovery(), Duration.ZERO, local).await("stock");
+            // Without a timeout, the join would have only two seconds.
+            Duration joinTimeout = isSame ? LIMIT : Duration.ZERO;
+            new InitialViewWaiter(node.discovery(), joinTimeout, local).await("stock");
 
             assertThat(node.catalog().all("stock")).hasSize(isSame ? 1 : 0);
             assertThat(output).doesNotContainPattern("WARN.*A lookup of");
+            assertThat(output.getAll().contains("A lookup of"))
+                    .as("the lookup has waited in vain")
+                    .isEqualTo(!isSame);
         }
     }
 
