@@ -30,8 +30,11 @@ class ThreeApplicationsTest {
             List<ConfigurableApplicationContext> all = three(applications);
             awaitPorts(all, all);
             for (ConfigurableApplicationContext one : all) {
-                assertThat(calledPorts(one, 6)).isEqualTo(portsOf(all));
-                assertThat(reactivePorts(one)).isEqualTo(portsOf(all));
+                awaitCalls(one, all);
+                await().atMost(LIMIT)
+                        .pollDelay(Duration.ZERO)
+                        .untilAsserted(
+                                () -> assertThat(reactivePorts(one)).isEqualTo(portsOf(all)));
                 assertThat(one.getBean(DiscoveryClient.class).getServices()).contains("three");
             }
         }
@@ -43,7 +46,7 @@ class ThreeApplicationsTest {
             List<ConfigurableApplicationContext> all = three(applications);
             awaitPorts(all, all);
             List<ConfigurableApplicationContext> rest = all.subList(0, 2);
-            assertThat(calledPorts(all.get(0), 6)).isEqualTo(portsOf(all));
+            awaitCalls(all.get(0), all);
 
             all.get(2).close();
 
@@ -61,15 +64,13 @@ class ThreeApplicationsTest {
             List<ConfigurableApplicationContext> all = three(applications);
             awaitPorts(all, all);
             List<ConfigurableApplicationContext> rest = all.subList(0, 2);
-            assertThat(calledPorts(all.get(0), 6)).isEqualTo(portsOf(all));
+            awaitCalls(all.get(0), all);
 
             // For other nodes this looks like a crash: the node does not leave.
             all.get(2).getBean(NodeLifecycle.class).close();
 
             awaitPorts(rest, rest);
-            await().atMost(LIMIT)
-                    .untilAsserted(
-                            () -> assertThat(calledPorts(all.get(0), 6)).isEqualTo(portsOf(rest)));
+            awaitCalls(all.get(0), rest);
         }
     }
 
@@ -100,6 +101,15 @@ class ThreeApplicationsTest {
                 applications.start("three"),
                 applications.start("three"),
                 applications.start("three"));
+    }
+
+    /** Waits, because a node that replies late gets no calls for a moment. No call may fail. */
+    private static void awaitCalls(
+            ConfigurableApplicationContext caller, List<ConfigurableApplicationContext> expected) {
+        await().atMost(LIMIT)
+                .pollDelay(Duration.ZERO)
+                .untilAsserted(
+                        () -> assertThat(calledPorts(caller, 6)).isEqualTo(portsOf(expected)));
     }
 
     private static void awaitPorts(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.JsonPath;
+import com.jayway.jsonpath.PathNotFoundException;
 
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.spring.Applications;
@@ -261,6 +262,14 @@ class ActuatorTest {
 
     @Test
     void theEndpointComparesTheSettingsOfAllMembers() {
+        // The endpoint answers without the members that have not replied within two seconds.
+        await().atMost(LIMIT)
+                .pollDelay(Duration.ZERO)
+                .ignoreException(PathNotFoundException.class)
+                .untilAsserted(ActuatorTest::assertSettingsAreCompared);
+    }
+
+    private static void assertSettingsAreCompared() {
         Map<String, Object> settings =
                 JsonPath.read(get(shop, "gossip?settings=true"), "$.settings");
         assertThat(settings).containsOnlyKeys("members", "missing", "common", "differences");
