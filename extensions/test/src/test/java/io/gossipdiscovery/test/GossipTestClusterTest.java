@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.Setting;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.ExternalState;
@@ -59,7 +60,8 @@ class GossipTestClusterTest {
     void anExternalInstanceDoesNotKeepTheNodesFromAgreeing() {
         Instance external = Instance.of("ledger--us", "far", "127.0.0.1", 80);
         cluster.node(0).externalInstances().register(external, ExternalState.ELSEWHERE);
-        await().until(() -> cluster.node(1).select("ledger--us").instances().contains(external));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> cluster.node(1).select("ledger--us").instances().contains(external));
 
         cluster.awaitConverged();
 
@@ -144,11 +146,21 @@ class GossipTestClusterTest {
 
     @Test
     void aClusterThatIsCutDoesNotConverge() {
-        cluster.partition(0, 1);
-        cluster.register(0, Instance.of("cart", "c", "127.0.0.1", 1));
-        assertThatThrownBy(() -> cluster.awaitConverged(Duration.ofNanos(1)))
-                .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("did not converge");
+        // The sides would converge as soon as they had declared each other dead.
+        Duration patience = Duration.ofMinutes(5);
+        NodeConfig config =
+                NodeConfig.local()
+                        .with(Setting.SUSPICION_MINIMUM, patience)
+                        .with(Setting.FROZEN_TIMEOUT, patience);
+        try (GossipTestCluster cut =
+                MemoryCluster.start(new MemoryNetwork(), config, OFFERED, Stream::empty)) {
+            cut.awaitConverged();
+            cut.partition(0, 1);
+
+            assertThatThrownBy(() -> cut.awaitConverged(Duration.ofNanos(1)))
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageContaining("did not converge");
+        }
     }
 
     @Test

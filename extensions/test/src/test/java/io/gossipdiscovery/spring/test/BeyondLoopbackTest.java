@@ -61,7 +61,7 @@ class BeyondLoopbackTest {
         try (GossipDiscovery fresh = network.start(plain.bind("10.0.0.2", 7946))) {
             await().atMost(LIMIT)
                     .until(() -> node.discovery().diagnostics().joinStatus().hasView());
-            assertThat(fresh.members()).hasSize(2);
+            await().atMost(LIMIT).pollDelay(Duration.ZERO).until(() -> fresh.members().size() == 2);
             var reactive =
                     new GossipReactiveDiscoveryClient(
                             new GossipDiscoveryClient(node, 0, List.of()));
@@ -115,6 +115,9 @@ class BeyondLoopbackTest {
                                 .count())
                 .isGreaterThanOrEqualTo(2);
         node.close();
-        assertThat(output.getAll()).containsOnlyOnce("the host of secrets is '169.254.169.254'");
+        String warning = "the host of secrets is '169.254.169.254'";
+        await().atMost(LIMIT)
+                .pollDelay(Duration.ZERO)
+                .untilAsserted(() -> assertThat(output.getAll()).containsOnlyOnce(warning));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.spring.internal.actuator.GossipHealthIndicator;
+import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.test.GossipTestCluster;
 
 import org.junit.jupiter.api.Test;
@@ -22,10 +23,15 @@ class IsolatedHealthTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     @Autowired private GossipTestCluster cluster;
+    @Autowired private GossipNode node;
     @Autowired private GossipHealthIndicator indicator;
 
     @Test
     void anIsolatedNodeHasTheConfiguredStatus() {
+        // Nodes without instances have converged even before they know each other.
+        await().atMost(LIMIT)
+                .pollDelay(Duration.ZERO)
+                .until(() -> node.discovery().members().size() == 4);
         assertThat(status()).isEqualTo("UP");
 
         cluster.partition(0, 1, 2);
