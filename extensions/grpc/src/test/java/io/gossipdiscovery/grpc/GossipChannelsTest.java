@@ -55,6 +55,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -68,7 +69,8 @@ import javax.net.ssl.TrustManagerFactory;
 class GossipChannelsTest {
     private static final String ORDERS = "gossip:///orders";
     private static final ChannelCredentials PLAIN = InsecureChannelCredentials.create();
-    private static final NodeConfig CONFIG = NodeConfig.lan().bind("127.0.0.1", 0);
+    private static final NodeConfig CONFIG =
+            NodeConfig.lan().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0);
 
     private final List<Runnable> cleanUp = new ArrayList<>();
     private final GossipDiscovery node = node(CONFIG);
