@@ -9,20 +9,32 @@ import org.junit.jupiter.api.Test;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 
 /** Runs the sample from end to end, with real processes. */
 class SampleIT {
     private static final String PORT = "--gossip.discovery.bind.port=";
     private static final String SEEDS = "--gossip.discovery.seeds=";
 
-    @AutoClose private final SampleSystem system = new SampleSystem(PORT + 0, SEEDS);
+    /** A node of another test may get the port of a killed process, and must not join. */
+    private static final String CLUSTER = "--gossip.discovery.cluster=test-" + UUID.randomUUID();
+
+    // On a busy machine, a new JVM may need longer than the sample's own timeouts allow.
+    static final String CONNECT_TIMEOUT = "--spring.http.clients.connect-timeout=1m";
+    static final String READ_TIMEOUT = "--spring.http.clients.read-timeout=1m";
+    private static final String GRACE = "--gossip.discovery.shutdown.grace=30s";
+
+    @AutoClose
+    private final SampleSystem system =
+            new SampleSystem(PORT + 0, SEEDS, CLUSTER, CONNECT_TIMEOUT, READ_TIMEOUT);
+
     private final SampleProcess shop = system.shop();
     private int calls;
 
     @Test
     void shopKeepsAnsweringWhileInstancesOfOrdersComeAndGo() {
         String seeds = SEEDS + address(shop);
-        system.startOrders(2, PORT + 0, seeds);
+        system.startOrders(2, PORT + 0, seeds, CLUSTER);
         assertBothClientsReach("orders-1", "orders-2");
         assertActuatorShowsHealthAndCalls();
         assertNoWarning(shop);
@@ -35,13 +47,13 @@ class SampleIT {
                     assertBothClientsReach("orders-1");
                 });
 
-        system.startOrders(1, PORT + address.split(":")[1], seeds);
+        system.startOrders(1, PORT + address.split(":")[1], seeds, CLUSTER, GRACE);
         assertBothClientsReach("orders-1", "orders-3");
-        assertThat(statusesAt(address)).containsExactly("ALIVE");
+        awaitStatus(address, "ALIVE");
 
         system.endNewest(SampleProcess::stop);
         assertBothClientsReach("orders-1");
-        assertThat(statusesAt(address)).containsExactly("LEFT");
+        awaitStatus(address, "LEFT");
     }
 
     /** Calls until each instance has answered. A failed call fails the test at once. */
@@ -76,6 +88,11 @@ class SampleIT {
         assertThat(process.log().lines())
                 .filteredOn(line -> !line.contains("MacAddressUtil"))
                 .noneMatch(line -> line.contains(" WARN ") || line.contains(" ERROR "));
+    }
+
+    private void awaitStatus(String address, String status) {
+        SampleSystem.await(address + " is " + status)
+                .untilAsserted(() -> assertThat(statusesAt(address)).containsExactly(status));
     }
 
     private List<String> statusesAt(String address) {

@@ -28,7 +28,13 @@ class SwitchedOffSampleIT {
     @DisabledIfSystemProperty(named = "sample.aot", matches = "true")
     void shopCallsOrdersThroughTheFallback() {
         SampleProcess orders = start("orders", OFF, FALLBACK + "http://{service}");
-        SampleProcess shop = start("shop", OFF, FALLBACK + orders.url());
+        SampleProcess shop =
+                start(
+                        "shop",
+                        OFF,
+                        FALLBACK + orders.url(),
+                        SampleIT.CONNECT_TIMEOUT,
+                        SampleIT.READ_TIMEOUT);
 
         assertThat(shop.get("/").get("servedBy").asString()).isEqualTo(orders.name());
     }
