@@ -43,6 +43,7 @@ class ChangePublisherTest {
     void close() {
         testEnded.complete(null);
         publisher.stop();
+        publisher.close();
         single.close();
     }
 

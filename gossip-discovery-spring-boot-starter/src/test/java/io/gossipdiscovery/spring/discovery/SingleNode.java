@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-/** A running node without peers. */
+/** A running node without peers. If a test adds a peer, a late reply does not make it suspect. */
 public final class SingleNode implements AutoCloseable {
     public static final Duration LIMIT = Duration.ofSeconds(30);
 
@@ -20,7 +20,11 @@ public final class SingleNode implements AutoCloseable {
             new NodeLifecycle(
                     ConfigMapping.toConfig(
                             Settings.of(
-                                    "bind.port=0", "seeds=", "cluster=test-" + UUID.randomUUID())),
+                                    "bind.port=0",
+                                    "seeds=",
+                                    "probe.timeout=10s",
+                                    "probe.interval=30s",
+                                    "cluster=test-" + UUID.randomUUID())),
                     Duration.ofSeconds(1));
 
     public SingleNode() {

@@ -52,7 +52,10 @@ class SitesTest {
             applications.start(
                     "shop",
                     "management.endpoints.web.exposure.include=gossip,health,prometheus",
-                    "management.endpoint.health.show-details=always");
+                    "management.endpoint.health.show-details=always",
+                    // The link node must not become suspect if it replies late.
+                    "gossip.discovery.probe.timeout=10s",
+                    "gossip.discovery.probe.interval=30s");
     private final GossipNode node = shop.getBean(GossipNode.class);
     private final GossipDiscovery link = startNode();
     private final List<DisposableServer> servers = new ArrayList<>();
@@ -86,6 +89,7 @@ class SitesTest {
                 .doesNotContain("gossip_site", "gossip_failover");
 
         importsAreNoInstancesOfThisSite();
+        awaitEvents("us LINKED");
         noneFailover();
         await().atMost(LIMIT)
                 .until(
@@ -93,8 +97,7 @@ class SitesTest {
                         it -> it.contains("Calls to orders leave this site: none here"));
         anotherRegistryComesFirst();
         theSiteDisconnects();
-        await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(events).endsWith("us LINKED", "us DISCONNECTED"));
+        awaitEvents("us LINKED", "us DISCONNECTED");
         theMetersGoWithTheSite();
     }
 
@@ -181,7 +184,7 @@ class SitesTest {
                                 assertThat(MetersTest.get(shop, "prometheus"))
                                         .contains("gossip_members")
                                         .doesNotContain("gossip_site", "gossip_failover"));
-        assertThat(events).endsWith("us gone");
+        awaitEvents("us gone");
     }
 
     private GossipDiscovery startNode() {
@@ -223,6 +226,12 @@ class SitesTest {
                                 Instant.now(),
                                 Duration.ofMillis(80),
                                 problem));
+    }
+
+    private void awaitEvents(String... last) {
+        await().atMost(LIMIT)
+                .pollDelay(Duration.ZERO)
+                .untilAsserted(() -> assertThat(events).endsWith(last));
     }
 
     private void awaitField(String path, String field, Object expected) {

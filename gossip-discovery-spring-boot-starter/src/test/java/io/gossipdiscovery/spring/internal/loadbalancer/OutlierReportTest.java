@@ -39,6 +39,7 @@ import org.springframework.web.client.RestClient;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
@@ -69,6 +70,9 @@ class OutlierReportTest {
                 applications.start(
                         "shop",
                         "management.endpoints.web.exposure.include=gossip,metrics",
+                        // A provider must not become suspect if it replies late.
+                        "gossip.discovery.probe.timeout=10s",
+                        "gossip.discovery.probe.interval=30s",
                         "logging.level." + BalancerNodeAdapter.class.getPackageName() + "=info");
         node = shop.getBean(NodeLifecycle.class);
     }
@@ -253,7 +257,12 @@ class OutlierReportTest {
     }
 
     private List<String> logLines(CapturedOutput output) {
-        BackgroundLog.flush();
+        // Lines are written in order. BackgroundLog.flush() would give up after a second.
+        String marker = "End of the log " + UUID.randomUUID();
+        BackgroundLog.getLogger(OutlierReportTest.class).warn(marker);
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> output.getOut().contains(marker));
         return output.getOut()
                 .lines()
                 .filter(it -> it.contains(" an outlier: ") && it.contains(" " + service + "/"))
