@@ -28,8 +28,8 @@ import java.util.stream.Stream;
  * Merges the instances that gossip knows with those of another registry, such as Eureka, without
  * duplicates. Thread-safe.
  *
- * <p>An instance is excluded if gossip's {@link Selection} leaves it out, or if gossip has recently
- * seen it stop.
+ * <p>An instance is excluded if gossip's {@link Selection} leaves it out. If gossip has recently
+ * seen it stop, it is only a last resort.
  *
  * <p>An instance is also excluded if it is configured to register with the other registry, but is
  * not listed there. An operator may have removed it, for example. Such an unlisted instance can
@@ -94,7 +94,9 @@ final class InstanceListMerger {
         SingleMerge merge = merge(service, matcher, theirs, nowNanos);
         merge.addRemote(matcher.instances);
         if (merge.merged.isEmpty()) {
-            return Stream.concat(merge.standby.stream(), merge.lastResort.stream()).toList();
+            List<ServiceInstance> unlisted =
+                    Stream.concat(merge.standby.stream(), merge.lastResort.stream()).toList();
+            return unlisted.isEmpty() ? merge.ended : unlisted;
         }
         return merge.merged.equals(matcher.instances) ? matcher.instances : merge.merged;
     }
@@ -115,9 +117,8 @@ final class InstanceListMerger {
             long nowNanos) {
         SingleMerge merge = new SingleMerge(service, matcher, nowNanos);
         if (theirs != null) {
-            // Skip the instances that run in other sites. The registry being merged may be one of
-            // this library's bridges, which lists the same remote instances that gossip already
-            // provides.
+            // The other registry may be a bridge that serves Consul's API. It lists the same
+            // instances of other sites that gossip already provides.
             theirs.stream().filter(it -> !isRemote(it)).forEach(merge::addTheirs);
         }
         merge.addOurs(matcher.instances, theirs);
@@ -132,6 +133,12 @@ final class InstanceListMerger {
     /** The working state while the two instance lists of one service are merged. */
     private final class SingleMerge {
         final List<ServiceInstance> merged = new ArrayList<>();
+
+        /**
+         * The instances that have stopped, but that the other registry still lists. They are a last
+         * resort, because a new process may already answer at the same address. That process may
+         * still be starting, or be a version without gossip.
+         */
         final List<ServiceInstance> ended = new ArrayList<>();
 
         /**
@@ -185,6 +192,9 @@ final class InstanceListMerger {
                 vacancies += isStopping(match) ? 1 : 0;
                 if (isOnlyUnconfirmed(match, isSameProcess) && unconfirmed.add(match)) {
                     merged.add(their);
+                } else if (!isSameProcess
+                        && matcher.selection.leftOut().get(match) == InstanceState.STARTING) {
+                    ended.add(their);
                 }
             }
         }
@@ -254,9 +264,6 @@ final class InstanceListMerger {
                                                             matcher.name, entry.instance()))));
                         }
                     });
-            // Gossip considers these instances stopped, but the other registry still lists them.
-            // Keep them with the lowest priority, because the application may have been rolled back
-            // to a version without gossip.
             ended.forEach(
                     it ->
                             all.add(

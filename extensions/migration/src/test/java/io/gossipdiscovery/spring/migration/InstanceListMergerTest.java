@@ -95,7 +95,7 @@ class InstanceListMergerTest {
         gossip(member(1, "a", UP));
         gossip();
 
-        assertThat(hosts(at("10.0.0.1", "a"))).isEmpty();
+        assertThat(hosts(at("10.0.0.1", "a"))).containsExactly("10.0.0.1");
         assertThat(hosts(at("10.0.0.1", null))).containsExactly("10.0.0.1");
     }
 
@@ -107,6 +107,16 @@ class InstanceListMergerTest {
         gossip(member(1, "c", UP), member(2, "b", UP));
 
         assertThat(hosts(their(1, "a"), their(2, "b"))).containsExactly("10.0.0.1", "host-2");
+    }
+
+    /** With the other registry alone, it would get calls as soon as its port is open. */
+    @Test
+    void aProcessThatStartsAtAListedAddressIsALastResort() {
+        gossip(member(1, "a", STARTING));
+
+        assertThat(priorities(at("10.0.0.1", null))).containsExactly("10.0.0.1 LAST_RESORT");
+        assertThat(hosts(at("10.0.0.1", null))).containsExactly("10.0.0.1");
+        assertThat(hosts(at("10.0.0.1", null), their(2, null))).containsExactly("host-2");
     }
 
     /** Its seeds or its key may be wrong. */
