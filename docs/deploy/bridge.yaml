@@ -1,4 +1,4 @@
-# Two bridges, which serve Eureka's API at http://shop-bridge:8761/eureka/ and Consul's at http://shop-bridge:8500.
+# Two bridges, which serve Consul's API at http://shop-bridge:8500.
 # Apply it beside cluster.yaml, after you have stored the clients' tokens:
 #   kubectl --namespace shop create secret generic shop-bridge --from-file=tokens
 apiVersion: apps/v1
@@ -7,7 +7,6 @@ metadata:
   name: shop-bridge
 spec:
   replicas: 2
-  minReadySeconds: 10    # the new bridge must have caught up before an old one stops
   selector:
     matchLabels: {app: shop-bridge}
   template:
@@ -33,7 +32,6 @@ spec:
             - --advertise=$(POD_IP)
             - --bind-port=$(GOSSIP_DISCOVERY_BIND_PORT)
             - --seed=$(GOSSIP_DISCOVERY_SEEDS)
-            - --eureka=0.0.0.0:8761
             - --consul=0.0.0.0:8500
             - --token-file=/etc/bridge/tokens
           # The agent reads the name of the cluster and the key file from these variables too.
@@ -51,20 +49,19 @@ spec:
             - {name: gossip-key, mountPath: /etc/gossip, readOnly: true}
             - {name: tokens, mountPath: /etc/bridge, readOnly: true}
           ports:
-            - {name: eureka, containerPort: 8761}
             - {name: consul, containerPort: 8500}
           lifecycle:
             preStop:
               sleep: {seconds: 5}    # until the Service no longer leads here
           startupProbe:
-            httpGet: {path: /actuator/health/liveness, port: eureka}
+            httpGet: {path: /health/liveness, port: consul}
             periodSeconds: 2
             failureThreshold: 60
           livenessProbe:
-            httpGet: {path: /actuator/health/liveness, port: eureka}
+            httpGet: {path: /health/liveness, port: consul}
             timeoutSeconds: 5
           readinessProbe:
-            httpGet: {path: /health, port: eureka}
+            httpGet: {path: /health/readiness, port: consul}
             periodSeconds: 2
             timeoutSeconds: 5
       volumes:
@@ -81,7 +78,6 @@ spec:
   selector: {app: shop-bridge}
   sessionAffinity: ClientIP    # each bridge has its own indexes for Consul's blocking queries
   ports:
-    - {name: eureka, port: 8761}
     - {name: consul, port: 8500}
 ---
 apiVersion: policy/v1

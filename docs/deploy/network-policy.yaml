@@ -46,8 +46,6 @@ spec:
   ingress:
     - ports:
         - protocol: TCP
-          port: 8761
-        - protocol: TCP
           port: 8500
 ---
 # For sites-east.yaml and sites-west.yaml.

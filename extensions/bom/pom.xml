@@ -65,16 +65,6 @@
             </dependency>
             <dependency>
                 <groupId>io.gossipdiscovery</groupId>
-                <artifactId>gossip-discovery-bridge</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>io.gossipdiscovery</groupId>
-                <artifactId>gossip-discovery-sites</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>io.gossipdiscovery</groupId>
                 <artifactId>gossip-discovery-test</artifactId>
                 <version>${project.version}</version>
             </dependency>

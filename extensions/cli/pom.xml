@@ -65,18 +65,21 @@
             <artifactId>awaitility</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- The bridge's jar contains it. It is named here for the SBOM, and for tests that run before that jar is made. -->
-        <dependency>
-            <groupId>dnsjava</groupId>
-            <artifactId>dnsjava</artifactId>
-            <version>${dnsjava.version}</version>
-            <scope>provided</scope>
-        </dependency>
     </dependencies>
 
     <build>
         <finalName>gossip</finalName>
         <plugins>
+            <!-- The jar contains all of its dependencies, two of which are not published by themselves. -->
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>flatten-maven-plugin</artifactId>
+                <configuration>
+                    <pomElements>
+                        <dependencies>remove</dependencies>
+                    </pomElements>
+                </configuration>
+            </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
@@ -106,10 +109,8 @@
                                         <exclude>META-INF/INDEX.LIST</exclude>
                                         <exclude>META-INF/io.netty.versions.properties</exclude>
                                         <exclude>module-info.class</exclude>
-                                        <!-- They name classes that are left out, or that need other libraries. -->
+                                        <!-- It names a class that needs another library. -->
                                         <exclude>META-INF/services/reactor.*</exclude>
-                                        <exclude>META-INF/spring*/**</exclude>
-                                        <exclude>io/gossipdiscovery/spring/**</exclude>
                                         <!-- META-INF/THIRD-PARTY.txt has these. JarIT checks that it is complete. -->
                                         <exclude>META-INF/LICENSE.txt</exclude>
                                     </excludes>
@@ -130,10 +131,17 @@
                                     <artifact>io.gossipdiscovery:gossip-discovery-bridge</artifact>
                                     <excludes>
                                         <exclude>META-INF/LICENSE</exclude>
-                                        <exclude>META-INF/THIRD-PARTY.txt</exclude>
-                                        <!-- Gson's own jar has the same files. -->
-                                        <exclude>META-INF/maven/com.google.code.gson/**</exclude>
                                     </excludes>
+                                </filter>
+                                <!-- Only its messages are needed, and Java must not load its name service. -->
+                                <filter>
+                                    <artifact>dnsjava:dnsjava</artifact>
+                                    <includes>
+                                        <include>org/xbill/DNS/*.class</include>
+                                        <include>org/xbill/DNS/utils/*.class</include>
+                                        <include>org/xbill/DNS/io/*.class</include>
+                                        <include>META-INF/maven/**</include>
+                                    </includes>
                                 </filter>
                             </filters>
                             <transformers>

@@ -13,11 +13,10 @@
     <artifactId>gossip-discovery-sites</artifactId>
 
     <name>gossip-discovery-sites</name>
-    <description>Links the clusters of several sites, so that calls can fail over between them.</description>
+    <description>Links the clusters of several sites, so that calls can fail over between them. Published only within the command line's jar.</description>
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.sites</automatic.module.name>
-        <maven.deploy.skip>false</maven.deploy.skip>
     </properties>
 
     <dependencies>
@@ -25,7 +24,7 @@
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-core</artifactId>
         </dependency>
-        <!-- For its HTTP server, its TLS files and the limits that links share with Eureka's clients. -->
+        <!-- For its HTTP server and its TLS files. -->
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-bridge</artifactId>
@@ -33,17 +32,6 @@
         <dependency>
             <groupId>io.netty</groupId>
             <artifactId>netty-codec-http</artifactId>
-        </dependency>
-        <!-- Optional, so that plain Java needs no Spring. The starter for Spring Boot 3 works, too. -->
-        <dependency>
-            <groupId>io.gossipdiscovery</groupId>
-            <artifactId>gossip-discovery-spring-boot-starter</artifactId>
-            <optional>true</optional>
-        </dependency>
-        <dependency>
-            <groupId>io.micrometer</groupId>
-            <artifactId>micrometer-core</artifactId>
-            <optional>true</optional>
         </dependency>
         <dependency>
             <groupId>org.jspecify</groupId>
@@ -70,9 +58,15 @@
             <artifactId>archunit</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- These two let a test read the log. -->
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-test</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.slf4j</groupId>
+            <artifactId>slf4j-simple</artifactId>
             <scope>test</scope>
         </dependency>
         <!-- For its network in memory. -->
@@ -85,14 +79,6 @@
 
     <build>
         <plugins>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-checkstyle-plugin</artifactId>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-javadoc-plugin</artifactId>
-            </plugin>
             <!-- Our tests share some helpers with those of the bridge. -->
             <plugin>
                 <groupId>org.codehaus.mojo</groupId>

@@ -13,7 +13,7 @@
     <artifactId>boot3-tests</artifactId>
 
     <name>boot3-tests</name>
-    <description>Runs integration tests, and the tests of the extensions for tests, migration and sites, on Spring Boot 3.</description>
+    <description>Runs integration tests, and the tests of the extensions for tests and migration, on Spring Boot 3.</description>
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.boot3</automatic.module.name>
@@ -46,11 +46,6 @@
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-spring-boot-admin</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.gossipdiscovery</groupId>
-            <artifactId>gossip-discovery-sites</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -189,8 +184,6 @@
                                 <copy todir="${project.build.directory}/copied/test/java">
                                     <fileset dir="${project.basedir}/../../extensions/test/src/test/java" includes="**/spring/**"/>
                                     <fileset dir="${project.basedir}/../../extensions/migration/src/test/java"/>
-                                    <fileset dir="${project.basedir}/../../extensions/sites/src/test/java" includes="**/spring/**"/>
-                                    <fileset dir="${project.basedir}/../../extensions/bridge/src/fixtures/java"/>
                                 </copy>
                             </target>
                         </configuration>

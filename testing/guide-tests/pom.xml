@@ -69,11 +69,6 @@
         </dependency>
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
-            <artifactId>gossip-discovery-bridge</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-spring-cloud-bus</artifactId>
             <scope>test</scope>
         </dependency>

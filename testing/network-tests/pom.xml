@@ -26,10 +26,6 @@
         </dependency>
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
-            <artifactId>gossip-discovery-bridge</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-sites</artifactId>
         </dependency>
         <!-- Prints the errors that nodes log. -->

@@ -36,7 +36,7 @@ public record CatalogEntry(
 
     /**
      * The details of an instance that a node {@linkplain ExternalInstances registers on behalf of
-     * another process}, as a bridge does for a Eureka client.
+     * another process}, as an agent does for a database.
      *
      * @param state what the registering node knows about the process
      * @param version a version number that increases with each change of the instance. It stays the

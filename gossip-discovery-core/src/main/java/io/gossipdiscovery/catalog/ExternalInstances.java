@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The instances that a node registers for other processes, such as a database or an application
- * with Eureka's client. Available from {@code GossipDiscovery.externalInstances()}.
+ * The instances that a node registers for other processes, such as a database or a program in
+ * another language. Available from {@code GossipDiscovery.externalInstances()}.
  *
  * <p>These <em>external instances</em> differ from the instances that the node runs itself:
  *

@@ -4,8 +4,8 @@ import io.gossipdiscovery.annotation.UnstableApi;
 
 /**
  * What a node knows about an instance, and so why the instance gets calls or none. Later versions
- * may add states. Those that exist only for the bridge and for sites, which are previews, may also
- * change.
+ * may add states. Those that exist only for external instances and for sites, which are previews,
+ * may also change.
  *
  * <p>An entry of the catalog has one of the states up to {@link #UNREACHABLE}. The others depend on
  * who asks: only a {@link Selection}, or the Actuator endpoint of an application, reports them.
@@ -23,12 +23,6 @@ public enum InstanceState {
     OUT_OF_SERVICE("it is out of service"),
     /** The instance reports no status, or one that this version does not know. */
     UNKNOWN("its status is unknown"),
-    /**
-     * A bridge gets no heartbeats from the instance, but its lease has not expired. As with Eureka,
-     * it still gets calls.
-     */
-    @UnstableApi
-    OVERDUE("its heartbeats are overdue"),
     /** The node of the instance has failed and come back several times. A last resort. */
     FLAPPING("it has failed and come back several times"),
     /**
@@ -41,8 +35,8 @@ public enum InstanceState {
     /** The node of the instance was declared dead, but it may still run. A last resort. */
     DEAD("its node was declared dead"),
     /**
-     * The bridge or agent that registered the instance has gone or released it, but the instance
-     * may still run. A last resort.
+     * The agent that registered the instance has gone or released it, but the instance may still
+     * run. A last resort.
      */
     @UnstableApi
     UNCONFIRMED("no live node registers it any more"),

@@ -23,11 +23,6 @@ public enum ExternalState {
     ELSEWHERE,
 
     /**
-     * The process has missed its heartbeats, but its lease has not expired. It still gets calls.
-     */
-    OVERDUE,
-
-    /**
      * The node that registers the instance cannot connect to the instance's port. The instance is
      * only called as a last resort.
      */

@@ -48,18 +48,6 @@ public enum ProblemKind {
     /** TCP between two nodes carries no data, although they reach each other by UDP. */
     TCP_BLOCKED,
 
-    /**
-     * A bridge (a node that serves the Eureka API) is in self-preservation mode: no lease expires,
-     * because so many heartbeats are missing that the network may be at fault.
-     */
-    BRIDGE_SELF_PRESERVATION,
-
-    /**
-     * A bridge (a node that serves the Eureka API) has reached its capacity and rejects further
-     * registrations.
-     */
-    BRIDGE_FULL,
-
     /** Callers avoid some instances of a service, because these have failed calls or were slow. */
     INSTANCES_AVOIDED,
 
@@ -73,8 +61,8 @@ public enum ProblemKind {
     VIEWS_DIFFER,
 
     /**
-     * A bridge (a node that serves registry APIs such as Eureka's) accepts requests from other
-     * machines without an access token.
+     * A bridge (an agent that serves Consul's API or Prometheus targets) accepts requests from
+     * other machines without an access token.
      */
     BRIDGE_OPEN,
 
@@ -93,8 +81,7 @@ public enum ProblemKind {
      */
     public boolean isAnnounced() {
         return switch (this) {
-            case UDP_BLOCKED, TCP_BLOCKED, BRIDGE_SELF_PRESERVATION, BRIDGE_FULL, BRIDGE_OPEN ->
-                    true;
+            case UDP_BLOCKED, TCP_BLOCKED, BRIDGE_OPEN -> true;
             default -> false;
         };
     }

@@ -43,8 +43,6 @@ class StartupErrorsTest {
             delimiter = '|',
             value = {
                 "bind.address=10.1.2.3|bind.address is 10.1.2.3|gossip.discovery.security.key",
-                "bridge.eureka=8761|bridge.eureka is set|io.gossipdiscovery:gossip-discovery-bridge",
-                "sites.links[0].site=us|sites.links[0].site is set|io.gossipdiscovery:gossip-discovery-sites",
                 "service-name=bad_name|service-name is 'bad_name'|letters, digits",
                 "registration.health-group=nonsense|registration.health-group is 'nonsense'|group.nonsense.include"
             })

@@ -6,11 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
-import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.model.ExternalState;
-import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.ProblemKind;
 
@@ -33,7 +30,7 @@ class BridgeProblemsTest {
     }
 
     @Test
-    void aPortThatOtherMachinesCanUseWithoutATokenIsAProblemUntilTheBridgeCloses() {
+    void aPortThatOtherMachinesCanUseWithoutATokenIsAProblem() {
         BridgeConfig config =
                 BridgeConfig.create()
                         .withPort(Api.PROMETHEUS, "0.0.0.0:0")
@@ -45,27 +42,6 @@ class BridgeProblemsTest {
         try (bridge) {
             awaitKinds(ProblemKind.BRIDGE_OPEN);
             assertThat(announced().get(0).detail()).contains("for prometheus.");
-        }
-
-        awaitKinds();
-    }
-
-    @Test
-    void aBridgeIsFullUntilThereIsRoomAgain() {
-        Instance client =
-                EurekaRegistration.unpack(Instance.of("orders", "one", "10.0.0.7", 80)).pack();
-        Bridge bridge = Bridge.start(node, BridgeConfig.create().withPort(Api.EUREKA, "0"));
-        try (bridge) {
-            for (int i = 0; i < 2048; i++) {
-                node.externalInstances()
-                        .register(
-                                client.withId("id-" + i).withPort(1 + i), ExternalState.ELSEWHERE);
-            }
-            awaitKinds(ProblemKind.BRIDGE_FULL);
-
-            node.externalInstances().release(client.withId("id-0").key());
-
-            awaitKinds();
         }
     }
 

@@ -14,22 +14,9 @@ import org.slf4j.LoggerFactory;
 
 /** Keeps the rules of ARCHITECTURE.md for the links between sites. */
 class ArchitectureTest {
-    private static final String SPRING = "io.gossipdiscovery.spring.sites";
     private static final JavaClasses CLASSES =
             new ClassFileImporter()
                     .importUrl(LinkNode.class.getProtectionDomain().getCodeSource().getLocation());
-
-    @Test
-    void plainJavaNeedsNoSpring() {
-        noClasses()
-                .that()
-                .resideOutsideOfPackage(SPRING)
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(
-                        "org.springframework..", "io.micrometer..", "io.gossipdiscovery.spring..")
-                .check(CLASSES);
-    }
 
     @Test
     void theInternalPackagesFormNoCycle() {

@@ -266,9 +266,12 @@ public final class CatalogKeeper {
         return replying - countIfReplying(self());
     }
 
-    /** A client whose heartbeats reach a bridge shows that the network works, as a peer does. */
+    /**
+     * A service on another machine that this node registers shows that the network works, as a peer
+     * does.
+     */
     private int contacts() {
-        boolean hasClient =
+        boolean hasService =
                 Stream.ofNullable(self())
                         .flatMap(it -> it.externalInstances().stream())
                         .anyMatch(
@@ -276,6 +279,6 @@ public final class CatalogKeeper {
                                         it.state() == ExternalState.ELSEWHERE
                                                 && !it.isDeregistered()
                                                 && it.instance().site().isEmpty());
-        return peers() + (hasClient ? 1 : 0);
+        return peers() + (hasService ? 1 : 0);
     }
 }

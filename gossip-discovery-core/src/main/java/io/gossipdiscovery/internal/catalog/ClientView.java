@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The names and the metadata of an instance as a client sees them. Spring Cloud, Eureka and Consul
- * have no field for a site, so the site of an instance from another cluster is encoded in these
- * values. Immutable.
+ * The names and the metadata of an instance as a client sees them. Spring Cloud and Consul have no
+ * field for a site, so the site of an instance from another cluster is encoded in these values.
+ * Immutable.
  *
  * @param service the service name, with a site suffix if the client has asked for a name such as
  *     {@code orders--west}

@@ -14,10 +14,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class RecentLookups {
 
-    /** Stands for a lookup of all services. */
-    public static final String ALL = "";
-
-    /** A lookup counts for at least this long, which covers two of Eureka's fetch intervals. */
+    /** A lookup counts for at least this long. */
     private static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private volatile Set<String> current = ConcurrentHashMap.newKeySet();
@@ -30,7 +27,7 @@ public final class RecentLookups {
             Set<String> names = snapshot.lookups.current;
             if (!names.contains(name)) {
                 String service = ServiceName.parse(name).service().toLowerCase(Locale.ROOT);
-                if (service.equals(ALL) || snapshot.keys().contains(service)) {
+                if (snapshot.keys().contains(service)) {
                     names.add(service);
                 }
             }
@@ -38,10 +35,7 @@ public final class RecentLookups {
     }
 
     boolean contains(String service) {
-        return current.contains(service)
-                || previous.contains(service)
-                || current.contains(ALL)
-                || previous.contains(ALL);
+        return current.contains(service) || previous.contains(service);
     }
 
     /** Forgets the lookups that are too old. Call it every few seconds. */

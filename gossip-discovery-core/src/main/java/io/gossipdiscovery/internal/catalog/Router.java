@@ -7,7 +7,6 @@ import static io.gossipdiscovery.catalog.InstanceState.FAILING;
 import static io.gossipdiscovery.catalog.InstanceState.FILTERED;
 import static io.gossipdiscovery.catalog.InstanceState.FLAPPING;
 import static io.gossipdiscovery.catalog.InstanceState.NO_PORT;
-import static io.gossipdiscovery.catalog.InstanceState.OVERDUE;
 import static io.gossipdiscovery.catalog.InstanceState.SITE_DISCONNECTED;
 import static io.gossipdiscovery.catalog.InstanceState.SITE_DRAINED;
 import static io.gossipdiscovery.catalog.InstanceState.STANDBY;
@@ -24,7 +23,6 @@ import io.gossipdiscovery.internal.balancer.PriorityLevel;
 import io.gossipdiscovery.internal.balancer.Snapshot;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.PortCheckResults.Verdict;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Candidate;
@@ -172,10 +170,7 @@ public final class Router {
         if (status == InstanceStatus.DRAINING) {
             return DRAINING;
         }
-        if (it.isFlapping) {
-            return FLAPPING;
-        }
-        return it.is(ExternalState.OVERDUE) ? OVERDUE : UP;
+        return it.isFlapping ? FLAPPING : UP;
     }
 
     /**
@@ -264,7 +259,7 @@ public final class Router {
      * calls can fail over to another site.
      */
     private static Set<CatalogEntry> promoted(Map<CatalogEntry, InstanceState> states) {
-        long healthy = states.values().stream().filter(Router::isHealthy).count();
+        long healthy = states.values().stream().filter(UP::equals).count();
         Set<CatalogEntry> reserve = new HashSet<>();
         states.forEach(
                 (entry, state) -> {
@@ -274,10 +269,6 @@ public final class Router {
                     }
                 });
         return reserve.size() > healthy ? reserve : Set.of();
-    }
-
-    private static boolean isHealthy(InstanceState state) {
-        return state == UP || state == OVERDUE;
     }
 
     private static boolean isAnswering(CatalogEntry entry, InstanceState state) {
@@ -293,7 +284,7 @@ public final class Router {
         Integer rank = LAST_RESORTS.get(rankedAs(entry, state));
         if (rank != null) {
             candidates.add(candidate.withPriority(Priority.LAST_RESORT, rank));
-        } else if (isHealthy(state) || state == STANDBY) {
+        } else if (state == UP || state == STANDBY) {
             candidates.add(candidate);
         }
     }

@@ -15,8 +15,5 @@ public final class MetadataKeys {
     /** The port of a gRPC server, under the name that other gRPC libraries for Spring use. */
     public static final String GRPC_PORT = "gRPC_port";
 
-    /** The fields of a registration at a bridge that only Eureka's clients understand. */
-    public static final String EUREKA = "_eureka";
-
     private MetadataKeys() {}
 }

@@ -278,9 +278,6 @@ public final class ProblemTracker {
         }
         String summary =
                 switch (problem.kind()) {
-                    case BRIDGE_SELF_PRESERVATION ->
-                            "The bridge %s keeps instances that may have ended.";
-                    case BRIDGE_FULL -> "The bridge %s is full.";
                     case BRIDGE_OPEN -> "The bridge %s is open to everybody.";
                     default -> "The node %s has a problem.";
                 };

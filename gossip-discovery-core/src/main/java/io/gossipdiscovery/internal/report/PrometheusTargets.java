@@ -47,18 +47,8 @@ public final class PrometheusTargets {
             String address = address(it.instance());
             boolean isSwitchedOff =
                     "-1".equals(it.instance().metadata().get(MetadataKeys.MANAGEMENT_PORT));
-            // List each URL only once. An instance that was registered from outside, such as by a
-            // Eureka client, counts as a duplicate only within its own service. Otherwise, the
-            // client could hide another service's target by registering the same address.
-            String owner = it.isExternal() ? it.instance().service() : "";
-            if (hasMetrics
-                    && !isSwitchedOff
-                    && urls.add(
-                            owner
-                                    + " "
-                                    + address
-                                    + " "
-                                    + it.instance().metadata().get(MetadataKeys.MANAGEMENT_PATH))) {
+            String path = it.instance().metadata().get(MetadataKeys.MANAGEMENT_PATH);
+            if (hasMetrics && !isSwitchedOff && urls.add(address + " " + path)) {
                 groups.add(Map.of("targets", List.of(address), "labels", labels(it)));
             }
         }
@@ -97,15 +87,12 @@ public final class PrometheusTargets {
         labels.put(META + "zone", metadata.getOrDefault("zone", ""));
         labels.put(META + "status", it.status());
         metadata.forEach(
-                (name, value) -> {
-                    if (!name.equals(MetadataKeys.EUREKA)) {
+                (name, value) ->
                         labels.put(
                                 META
                                         + "metadata_"
                                         + NOT_IN_LABEL_NAME.matcher(name).replaceAll("_"),
-                                value);
-                    }
-                });
+                                value));
         return labels;
     }
 }

@@ -88,7 +88,7 @@ public record TerminatedInstance(
         /**
          * This node did not observe why the instance stopped. Either the instance's node
          * disappeared while this node was paused, or the instance was known only through an
-         * intermediary, such as a bridge, that has gone away.
+         * intermediary, such as an agent, that has gone away.
          */
         UNKNOWN
     }

@@ -170,7 +170,7 @@ class ExternalCatalogTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ELSEWHERE, false", "OVERDUE, false", "UNREACHABLE, true"})
+    @CsvSource({"ELSEWHERE, false", "UNREACHABLE, true"})
     void aCopyThatIsReleasedAsUnreachableStaysUnconfirmed(ExternalState state, boolean stays) {
         set(registrar(A, new ExternalInstance(DB, state, 1, false)));
         set(registrar(A));

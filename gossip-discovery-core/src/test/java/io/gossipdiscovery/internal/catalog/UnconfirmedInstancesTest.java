@@ -431,17 +431,6 @@ class UnconfirmedInstancesTest {
         assertThat(called()).containsExactly("2", "3");
     }
 
-    @Test
-    void anOverdueClientIsNotCheckedAndKeepsItsCalls() {
-        addPeer();
-        setPorts(Result.REFUSED, 2, 3, 4);
-        register(1, 1, ExternalState.OVERDUE, instances(2, 4));
-        pass(A_WHILE);
-
-        assertThat(called()).containsExactly("2", "3", "4");
-        assertThat(checks).isZero();
-    }
-
     @ParameterizedTest
     @CsvSource({"NO_REPLY, true", "NO_REPLY, false", "LOCAL_ERROR, true", "LOCAL_ERROR, false"})
     void instancesThatFailTogetherExpire(Result failure, boolean isCalled) {

@@ -1,11 +1,11 @@
 package io.gossipdiscovery.internal.report;
 
-import static io.gossipdiscovery.model.ProblemKind.BRIDGE_FULL;
 import static io.gossipdiscovery.model.ProblemKind.BRIDGE_OPEN;
 import static io.gossipdiscovery.model.ProblemKind.CALLS_FAIL;
 import static io.gossipdiscovery.model.ProblemKind.FALLBACK;
 import static io.gossipdiscovery.model.ProblemKind.LAST_RESORT;
 import static io.gossipdiscovery.model.ProblemKind.SITE_IMPAIRED;
+import static io.gossipdiscovery.model.ProblemKind.TCP_BLOCKED;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -419,18 +419,18 @@ class ProblemTrackerTest {
         List<NodeProblem> announced =
                 List.of(
                         new NodeProblem(BRIDGE_OPEN, "Open."),
-                        new NodeProblem(BRIDGE_FULL, "Full."));
+                        new NodeProblem(TCP_BLOCKED, "Blocked."));
         set(7, List.of(), List.of(), List.of(), announced);
         run(1);
         link(State.DISCONNECTED, "");
         assertThat(ProblemTracker.snapshot(catalog, List.copyOf(members.values())))
                 .extracting(Problem::kind)
-                .containsExactly(SITE_IMPAIRED, BRIDGE_FULL, BRIDGE_OPEN);
+                .containsExactly(SITE_IMPAIRED, TCP_BLOCKED, BRIDGE_OPEN);
 
         call(30, 10, () -> Outcome.ERROR);
         assertThat(problems)
                 .extracting(Problem::kind)
-                .containsExactly(CALLS_FAIL, SITE_IMPAIRED, BRIDGE_FULL, BRIDGE_OPEN);
+                .containsExactly(CALLS_FAIL, SITE_IMPAIRED, TCP_BLOCKED, BRIDGE_OPEN);
 
         end(7, MemberStatus.LEFT);
         call(10, 10, () -> Outcome.ERROR);

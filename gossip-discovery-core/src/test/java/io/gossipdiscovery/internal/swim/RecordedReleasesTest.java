@@ -108,12 +108,12 @@ class RecordedReleasesTest {
         assertThat(catalog.all("orders")).map(CatalogEntry::instance).containsExactly(OWN);
         assertThat(catalog.all("billing")).map(CatalogEntry::instance).containsExactly(EXTERNAL);
         assertThat(catalog.all("billing").get(0).external())
-                .contains(new CatalogEntry.External(ExternalState.OVERDUE, 7));
+                .contains(new CatalogEntry.External(ExternalState.UNREACHABLE, 7));
         assertThat(catalog.remote("orders")).map(CatalogEntry::instance).containsExactly(IMPORTED);
         assertThat(members).flatMap(Member::links).containsExactly(LINK);
         assertThat(members)
                 .flatMap(Member::problems)
-                .containsExactly(new NodeProblem(ProblemKind.BRIDGE_OPEN, "port 8761"));
+                .containsExactly(new NodeProblem(ProblemKind.BRIDGE_OPEN, "port 8500"));
         assertThat(members)
                 .filteredOn(it -> it.status() == MemberStatus.LEFT)
                 .map(Member::id)
@@ -177,7 +177,7 @@ class RecordedReleasesTest {
                 new ExternalInstance(DEREGISTERED, ExternalState.ELSEWHERE, 2, true);
         announce(cluster, tombstone);
         cluster.run(1);
-        announce(cluster, tombstone, new NodeProblem(ProblemKind.BRIDGE_OPEN, "port 8761"));
+        announce(cluster, tombstone, new NodeProblem(ProblemKind.BRIDGE_OPEN, "port 8500"));
         bridge.publish(cluster.nowNanos(), "prices", new byte[] {42});
         cluster.crash(CRASHING);
         cluster.run(10);
@@ -190,7 +190,7 @@ class RecordedReleasesTest {
             TestCluster cluster, ExternalInstance changing, NodeProblem... problems) {
         List<ExternalInstance> external =
                 List.of(
-                        new ExternalInstance(EXTERNAL, ExternalState.OVERDUE, 7, false),
+                        new ExternalInstance(EXTERNAL, ExternalState.UNREACHABLE, 7, false),
                         changing,
                         new ExternalInstance(IMPORTED, ExternalState.ELSEWHERE, 1, false));
         RecordEncoder encoder = new RecordEncoder(new TreeMap<>());

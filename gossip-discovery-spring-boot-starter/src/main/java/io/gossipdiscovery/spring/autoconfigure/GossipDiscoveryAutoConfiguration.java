@@ -15,7 +15,6 @@ import io.gossipdiscovery.spring.internal.node.NodeConfigFactory;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.node.NodeStarter;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
-import io.gossipdiscovery.spring.internal.properties.BridgePorts;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.LeftoverProperties;
 import io.gossipdiscovery.spring.internal.properties.OldRegistryOptOutCheck;
@@ -105,7 +104,6 @@ public final class GossipDiscoveryAutoConfiguration {
             ObjectProvider<UnknownPropertiesCheck> check) {
         check.ifAvailable(UnknownPropertiesCheck::run);
         LoopbackWarning.check(properties, environment);
-        BridgePorts.requireExtension(environment);
         return configs.first(properties);
     }
 

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.lane.OtherRegistryCheck;
-import io.gossipdiscovery.spring.internal.properties.ExtensionProperties;
 import io.gossipdiscovery.spring.internal.properties.FrozenSwitches;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.UnknownPropertiesCheck;
@@ -33,7 +32,7 @@ public final class GossipPropertiesCheckAutoConfiguration {
 
     @Bean("gossip.unknownPropertiesCheck")
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-    @RegisterReflectionForBinding({GossipDiscoveryProperties.class, ExtensionProperties.class})
+    @RegisterReflectionForBinding(GossipDiscoveryProperties.class)
     UnknownPropertiesCheck gossipUnknownPropertiesCheck(ConfigurableApplicationContext context) {
         return new UnknownPropertiesCheck(context);
     }

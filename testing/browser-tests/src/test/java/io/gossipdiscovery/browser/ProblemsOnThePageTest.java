@@ -47,16 +47,11 @@ class ProblemsOnThePageTest {
         cluster.leave("reports-1");
         browser.await(CALM, "reports has no instance (since");
 
-        cluster.announce(
-                "edge-1", ProblemKind.BRIDGE_OPEN, "It asks for no token on its port for eureka.");
-        awaitHeadline(CALM, "The bridge edge-1 is open to everybody.", "open");
-        cluster.announce("edge-1", ProblemKind.BRIDGE_FULL, "It refuses further Eureka clients.");
-        awaitHeadline(CALM, "The bridge edge-1 is full.", "full");
-        cluster.announce(
-                "edge-1",
-                ProblemKind.BRIDGE_SELF_PRESERVATION,
-                "<b>Most heartbeats</b> are missing.");
-        awaitHeadline(CALM, "may have ended. <b>Most heartbeats</b> are missing.", "caution");
+        cluster.announce("edge-1", ProblemKind.BRIDGE_OPEN, "It asks for <b>no token</b>.");
+        awaitHeadline(
+                CALM,
+                "The bridge edge-1 is open to everybody. It asks for <b>no token</b>.",
+                "open");
         cluster.announce(
                 "stock-1",
                 ProblemKind.TCP_BLOCKED,

@@ -23,7 +23,7 @@ class FromConsulGuideIT extends GuideWalkthrough {
     @Test
     void theChecksShowTheProgressFromConsul() {
         Machine machine = on("10.0.0.8");
-        Block progress = page.block("gossip-id");
+        Block progress = page.block("only-consul");
         String[] settings = {
             page.block("seeds:").text(),
             page.block("gossip,serviceregistry").text(),

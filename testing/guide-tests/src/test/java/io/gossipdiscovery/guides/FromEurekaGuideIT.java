@@ -2,6 +2,7 @@ package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Dependency.EUREKA_CLIENT;
 import static io.gossipdiscovery.guides.Dependency.EUREKA_SERVER;
+import static io.gossipdiscovery.guides.Dependency.MIGRATION;
 import static io.gossipdiscovery.guides.Dependency.STARTER;
 import static io.gossipdiscovery.guides.Network.eventually;
 
@@ -18,8 +19,9 @@ import java.util.Set;
 
 @Tag("release")
 class FromEurekaGuideIT extends GuideWalkthrough {
-    private static final String OLD_ORDERS = "http://10.0.0.11";
-    private static final String NEW_ORDERS = "http://10.0.0.12";
+    private static final Set<Dependency> OLD = Set.of(EUREKA_CLIENT);
+    private static final Set<Dependency> BOTH = Set.of(EUREKA_CLIENT, STARTER, MIGRATION);
+    private static final Set<Dependency> NEW = Set.of(STARTER);
 
     private static final String SERVER_SETTINGS =
             """
@@ -45,122 +47,75 @@ class FromEurekaGuideIT extends GuideWalkthrough {
         super("migrate.md");
     }
 
+    /** {@code FromEurekaTest} also takes the way back, and compares each step with Eureka alone. */
     @Test
-    void noCallFailsOnTheWayFromEurekaAndBack() {
+    void noCallFailsOnTheWayFromEureka() {
         admin().run(page.block("openssl rand"));
+        Block progress = page.block("only-eureka");
+        Block drain = page.block("OUT_OF_SERVICE");
+        Server eureka = startEureka();
+        Server oldOrders = start("10.0.0.11", "orders", OLD);
+        Server oldShop = start("10.0.0.10", "shop", OLD);
+        oldShop.awaitAnswersFrom("http://10.0.0.11");
+
+        Server ordersWithBoth = start("10.0.0.8", "orders", BOTH);
+        oldShop.awaitAnswersFrom("http://10.0.0.11", "http://10.0.0.8");
+        on("10.0.0.11").run(drain);
+        oldShop.awaitAnswersFrom("http://10.0.0.8");
+        oldOrders.stop();
+        admin().check(progress);
+
+        Server shopWithBoth = start("10.0.0.9", "shop", BOTH);
+        shopWithBoth.awaitAnswersFrom("http://10.0.0.8");
+        oldShop.assertNoCallFailed();
+        oldShop.stop();
+        awaitUpInGossip("10.0.0.8", "10.0.0.9");
+
+        start("10.0.0.12", "orders", NEW);
+        shopWithBoth.awaitAnswersFrom("http://10.0.0.8", "http://10.0.0.12");
+        ordersWithBoth.stop();
+        Server newShop = start("10.0.0.8", "shop", NEW);
+        newShop.awaitAnswersFrom("http://10.0.0.12");
+        shopWithBoth.assertNoCallFailed();
+        shopWithBoth.stop();
+        eventually(() -> assertThat(admin().run(progress.text())).isEmpty());
+        awaitUpInGossip("10.0.0.8", "10.0.0.12");
+
+        eureka.stop();
+        newShop.awaitAnswersFrom("http://10.0.0.12");
+        newShop.assertNoCallFailed();
+    }
+
+    private Server startEureka() {
         ApplicationJar.write(
                 network.directory().resolve("eureka-server.jar"),
                 "eureka",
                 Set.of(EUREKA_SERVER, EUREKA_CLIENT),
                 SERVER_SETTINGS);
-        pointClientsAt("10.0.0.2");
-        Server eureka = on("10.0.0.2").start("java -jar eureka-server.jar");
-        Server orders = startOldOrders();
-        Server shop =
-                on("10.0.0.10")
-                        .startApplication(
-                                "shop", Set.of(EUREKA_CLIENT), CLIENT_SETTINGS, "calls: orders");
-        shop.awaitAnswersFrom(OLD_ORDERS);
-        eventually(
-                () ->
-                        assertThat(
-                                        admin().run(
-                                                        "curl -fsS --compressed -H 'Accept: application/json' 10.0.0.2:8761/eureka/apps"))
-                                .contains("UP_2_"));
-
-        List<Server> bridges = replaceServer(eureka);
-        moveOrdersAndBack(orders, shop);
-        restoreServer(bridges);
-
-        shop.awaitAnswersFrom(OLD_ORDERS);
-        shop.assertNoCallFailed();
+        network.resolve("eureka.example.com", 8761, "10.0.0.2");
+        return on("10.0.0.2").start("java -jar eureka-server.jar");
     }
 
-    private List<Server> replaceServer(Server eureka) {
-        List<Machine> machines = List.of(on("10.0.0.8"), on("10.0.0.9"));
-        Block agent = page.block("gossip agent");
-        List<Server> copying = machines.stream().map(it -> it.start(agent)).toList();
-        admin().checkOutput(page.block("gossip members"));
-        admin().check(page.block("for host in"));
-
-        pointClientsAt("10.0.0.8");
-        eureka.stop();
-        admin().check(page.block("8761/health"));
-
-        List<Server> bridges = new ArrayList<>();
-        for (int i = 0; i < machines.size(); i++) {
-            Machine machine = machines.get(i);
-            copying.get(i).stop();
-            bridges.add(machine.start(agent.text().replaceAll("--copy-from \\S+", "")));
-            eventually(
-                    () ->
-                            assertThat(machine.run("curl -fsS localhost:8761/health"))
-                                    .contains("\"listsServices\":true"));
+    private Server start(String address, String name, Set<Dependency> dependencies) {
+        List<String> settings = new ArrayList<>();
+        if (dependencies.contains(EUREKA_CLIENT)) {
+            settings.add(CLIENT_SETTINGS);
         }
-        return bridges;
+        if (dependencies.contains(STARTER)) {
+            settings.add(text("seeds:", "gossip,serviceregistry"));
+        }
+        if (name.equals("shop")) {
+            settings.add("calls: orders");
+        }
+        return on(address).startApplication(name, dependencies, settings.toArray(String[]::new));
     }
 
-    private void moveOrdersAndBack(Server oldOrders, Server shop) {
-        Server newOrders =
-                on("10.0.0.12")
-                        .startApplication(
-                                "orders",
-                                Set.of(STARTER),
-                                page.block("seeds:").text(),
-                                page.block("gossip,serviceregistry").text(),
-                                "calls: shop");
-        shop.awaitAnswersFrom(OLD_ORDERS, NEW_ORDERS);
-        admin().check(page.block("gossip services orders"));
-        admin().run("curl -fsS 10.0.0.12:8080/actuator/gossip");
-        on("10.0.0.11").run(page.block("OUT_OF_SERVICE"));
-        shop.awaitAnswersFrom(NEW_ORDERS);
-        oldOrders.stop();
-
-        startOldOrders();
-        shop.awaitAnswersFrom(OLD_ORDERS, NEW_ORDERS);
-        on("10.0.0.12").run(page.block("OUT_OF_SERVICE"));
-        shop.awaitAnswersFrom(OLD_ORDERS);
-        newOrders.assertNoCallFailed();
-        newOrders.stop();
-    }
-
-    private void restoreServer(List<Server> bridges) {
-        on("10.0.0.10").run(page.block("OUT_OF_SERVICE"));
-        awaitShopIsOutOfServiceAt("10.0.0.8");
-
-        on("10.0.0.2").start(page.block("eureka-server.jar"));
-        admin().check(page.block("for host in"));
-        awaitShopIsOutOfServiceAt("10.0.0.2");
-        pointClientsAt("10.0.0.2");
-        bridges.forEach(Server::stop);
-
-        // Only the server knows this service, so a caller that finds it has the server's list.
-        admin().run(
-                        """
-                curl -fsS -H 'Content-Type: application/json' 10.0.0.2:8761/eureka/apps/NEWS -d '{"instance": {
-                  "app": "NEWS", "vipAddress": "news", "hostName": "10.0.0.11", "ipAddr": "10.0.0.11", "status": "UP",
-                  "port": {"$": 8080, "@enabled": true},
-                  "dataCenterInfo": {"@class": "com.netflix.appinfo.MyDataCenterInfo", "name": "MyOwn"}}}'
-                """);
+    private void awaitUpInGossip(String first, String second) {
         eventually(
                 () ->
-                        assertThat(admin().run("curl -fsS 10.0.0.10:8080/call/news"))
-                                .isEqualTo(OLD_ORDERS));
-    }
-
-    private void awaitShopIsOutOfServiceAt(String registry) {
-        String status =
-                "curl -fsS -H 'Accept: application/json' %s:8761/eureka/apps/SHOP | jq -r '.application.instance[].status'"
-                        .formatted(registry);
-        eventually(() -> assertThat(admin().run(status)).isEqualTo("OUT_OF_SERVICE"));
-    }
-
-    private Server startOldOrders() {
-        return on("10.0.0.11").startApplication("orders", Set.of(EUREKA_CLIENT), CLIENT_SETTINGS);
-    }
-
-    private void pointClientsAt(String address) {
-        network.resolve("eureka.example.com", 8761, address);
+                        assertThat(admin().run(page.block("gossip services --")))
+                                .containsPattern(first + ":8080 +up")
+                                .containsPattern(second + ":8080 +up"));
     }
 
     private Machine admin() {

@@ -1,7 +1,5 @@
 package io.gossipdiscovery.guides;
 
-import static io.gossipdiscovery.guides.Dependency.BRIDGE;
-import static io.gossipdiscovery.guides.Dependency.EUREKA_CLIENT;
 import static io.gossipdiscovery.guides.Dependency.STARTER;
 import static io.gossipdiscovery.guides.Network.eventually;
 
@@ -17,6 +15,8 @@ import java.util.Set;
 
 @Tag("release")
 class OtherLanguagesGuideIT extends GuideWalkthrough {
+    private static final String GREETING = "Hello from Python";
+
     private static final String NGINX =
             """
             daemon off;
@@ -40,14 +40,25 @@ class OtherLanguagesGuideIT extends GuideWalkthrough {
     }
 
     @Test
+    void aProgramAndASpringApplicationCallEachOther() {
+        Machine laptop = on("10.0.0.1");
+        startProgramAndAgent(laptop);
+        laptop.awaitOutput("curl -si localhost:8000/shop", "502 Bad Gateway");
+
+        Server shop = laptop.startApplication("shop", Set.of(STARTER), "calls: orders");
+
+        shop.awaitAnswersFrom(GREETING);
+        laptop.check(page.block("localhost:8000/shop"));
+    }
+
+    @Test
     void clientsAndProxiesFindAProgram() {
         Machine laptop = on("10.0.0.1");
-        Block program = page.block("--service orders");
-        Server terminal = laptop.start(program.text() + "wait");
-        eventually(() -> program.assertSampleIsIn(terminal.output()));
+        startProgramAndAgent(laptop);
         laptop.start("python3 -m http.server 5432 --bind 127.0.0.1");
-        Server agent = laptop.start(page.block("gossip agent --consul"));
-        lookUpOrders(laptop);
+        laptop.start(page.block("gossip agent --dns"));
+        laptop.check(page.block("localhost:8500/v1"));
+        laptop.check(page.block("dig @"));
         laptop.run("gossip wait db");
 
         network.write("traefik.yaml", page.block("consulCatalog").text());
@@ -68,19 +79,15 @@ class OtherLanguagesGuideIT extends GuideWalkthrough {
                 () ->
                         assertThat(laptop.run("curl -fsS localhost:9090/api/v1/targets"))
                                 .contains("http://127.0.0.1:8000/"));
-
-        agent.stop();
-        laptop.startApplication(
-                "shop", Set.of(STARTER, BRIDGE), page.block("gossip.discovery.bridge").text());
-        lookUpOrders(laptop);
     }
 
     @Test
     void noCallFailsWhileAProgramStopsInTheOrderOfTheGuide() {
         Machine laptop = on("10.0.0.1");
         // Each of the two programs answers with the name of its directory.
-        laptop.run(
-                "mkfifo stop; for it in stops stays; do mkdir $it; printf $it > $it/origin; done");
+        laptop.run("mkfifo stop; mkdir stops stays");
+        network.write("stops/orders.py", program().replace(GREETING, "stops"));
+        network.write("stays/orders.py", withOtherPorts(program().replace(GREETING, "stays")));
         String start = page.block("--service orders").text();
         Server terminal =
                 laptop.start(
@@ -89,7 +96,7 @@ class OtherLanguagesGuideIT extends GuideWalkthrough {
                                 + "read < ../stop\n"
                                 + page.block("wait $agent").text()
                                 + "wait $program || echo \"The program ended with $?\"");
-        laptop.start("cd stays\n" + start.replace("8000", "8001") + "wait");
+        laptop.start("cd stays\n" + withOtherPorts(start) + "wait");
         // Without retries, each call that reaches a stopped program fails.
         Server shop =
                 laptop.startApplication(
@@ -108,28 +115,42 @@ class OtherLanguagesGuideIT extends GuideWalkthrough {
     }
 
     @Test
-    void aEurekaClientRegistersFromAnotherMachine() {
-        Machine client = on("10.0.0.11");
+    void aClientWithATokenFindsAProgramOnAnotherMachine() {
+        Machine client = on("10.0.0.12");
         client.run(CREATE_KEY);
         String token = client.run(page.block("export TOKEN").text() + "printenv TOKEN");
         for (Machine bridge : List.of(on("10.0.0.8"), on("10.0.0.9"))) {
-            bridge.allowOnly("udp dport 7946", "tcp dport { 7946, 8761 }");
+            bridge.allowOnly("udp dport 7946", "tcp dport { 7946, 8500 }");
             bridge.start(page.block("--token-file"));
         }
-        eventually(() -> client.run("curl -fsS 10.0.0.8:8761/health"));
 
-        client.startApplication(
-                "orders",
-                Set.of(EUREKA_CLIENT),
-                page.block("defaultZone").text(),
-                "TOKEN: '" + token + "'");
+        Machine provider = on("10.0.0.11");
+        provider.allowOnly("udp dport 7946", "tcp dport { 7946, 8000 }");
+        network.write("orders.py", program().replace("\"127.0.0.1\"", "\"0.0.0.0\""));
+        provider.start("python3 orders.py");
+        provider.start(page.block("--health /\n"));
 
-        client.check(page.block("gossip wait"));
-        assertThat(client.run("curl -si 10.0.0.9:8761/eureka/apps")).startsWith("HTTP/1.1 401");
+        Block lookup = page.block("X-Consul-Token");
+        for (String bridge : List.of("10.0.0.8", "10.0.0.9")) {
+            String script = "TOKEN=" + token + "\n" + lookup.text().replace("10.0.0.8", bridge);
+            client.check(new Block(script, lookup.sample()));
+            assertThat(client.run("curl -si " + bridge + ":8500/v1/health/service/orders"))
+                    .startsWith("HTTP/1.1 401");
+        }
+        assertThat(client.run("curl -fsS 10.0.0.11:8000")).isEqualTo(GREETING);
     }
 
-    private void lookUpOrders(Machine machine) {
-        machine.check(page.block("v1/health/service"));
-        machine.check(page.block("dig @"));
+    private void startProgramAndAgent(Machine machine) {
+        network.write("orders.py", program());
+        Block start = page.block("--service orders");
+        machine.start(new Block(start.text() + "wait", start.sample()));
+    }
+
+    private String program() {
+        return page.block("import json").text();
+    }
+
+    private static String withOtherPorts(String text) {
+        return text.replace("8000", "8001").replace("8500", "8501");
     }
 }

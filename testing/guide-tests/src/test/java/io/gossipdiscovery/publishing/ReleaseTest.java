@@ -53,8 +53,6 @@ class ReleaseTest {
                     BOOT3_STARTER,
                     BOOT3_BUS,
                     GRPC,
-                    "gossip-discovery-bridge",
-                    "gossip-discovery-sites",
                     "gossip-discovery-migration",
                     "gossip-discovery-spring-boot-admin",
                     "gossip-discovery-test");
@@ -188,6 +186,11 @@ class ReleaseTest {
             String git = "scm:git:" + Workspace.URL + ".git";
             assertThat(values(pom, "scm/*")).containsExactly(git, git, Workspace.URL);
             assertThat(values(pom, "dependencies/dependency[not(version)]")).isEmpty();
+            assertThat(
+                            values(
+                                    pom,
+                                    "dependencies/dependency[groupId='io.gossipdiscovery']/artifactId"))
+                    .isSubsetOf(ALL);
         }
     }
 

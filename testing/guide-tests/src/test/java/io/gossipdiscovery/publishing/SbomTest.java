@@ -41,18 +41,6 @@ class SbomTest {
                 .contains("dnsjava", "gson", "picocli", "netty-common", "jctools-core");
     }
 
-    @Test
-    void theBridgeRequiresItsShadedLibrariesButNotSpring() throws IOException {
-        assertThat(contained("bridge"))
-                .extracting(Component::name)
-                .containsExactlyInAnyOrder("gson", "dnsjava");
-        assertThat(required("bridge"))
-                .containsAll(contained("bridge"))
-                .extracting(Component::name)
-                .contains("netty-codec-http", "netty-common", "slf4j-api")
-                .noneMatch(name -> name.contains("spring"));
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"spring-boot-starter", "spring-boot3-starter"})
     void aStarterRequiresTheScriptLibrariesThatGitHubWatches(String module) throws IOException {

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /**
  * Builds the agent's Dockerfile, and runs it with bridge.yaml and command-line.yaml as the guides
@@ -38,7 +37,7 @@ class AgentImageIT {
                 new GuidePage("kubernetes.md", AgentImageIT.class).block("command-line.yaml");
         reach.assertSampleIsIn(shop.cluster().shell(Namespace.MANIFESTS, reach.text()));
 
-        Files.writeString(directory.resolve("tokens"), TOKEN + " read\n");
+        Files.writeString(directory.resolve("tokens"), TOKEN + "\n");
         Path manifest =
                 Files.copy(
                         Namespace.MANIFESTS.resolve("bridge.yaml"),
@@ -59,12 +58,10 @@ class AgentImageIT {
                                 Shop.ORDERS,
                                 "-ojsonpath={.items[*].status.podIP}")
                         .split(" ");
-        for (String api : List.of("8761/eureka/apps/ORDERS", "8500/v1/health/service/orders")) {
-            String path = "/fetch?url=http://shop-bridge:" + api + "?token=" + TOKEN;
-            await("orders at " + api)
-                    .untilAsserted(
-                            () -> assertThat(namespace.get(storefront, path)).contains(addresses));
-        }
+        String path = "/fetch?url=http://shop-bridge:8500/v1/health/service/orders?token=" + TOKEN;
+        await("orders in Consul's API")
+                .untilAsserted(
+                        () -> assertThat(namespace.get(storefront, path)).contains(addresses));
         namespace.kubectl("delete", "--filename", manifest.toString());
         namespace.awaitReady("app=shop-bridge", 0);
     }

@@ -123,7 +123,7 @@ class ExternalInstancesTest {
                 .sum();
     }
 
-    /** Returns an instance as Spring's Eureka client registers it. */
+    /** Returns an instance with much metadata. */
     private static ExternalInstance external(int i) {
         String service = "old-service-" + i % 100;
         String host = "10.9." + i / 250 + "." + (1 + i % 250);

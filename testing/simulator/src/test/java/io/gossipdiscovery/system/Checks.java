@@ -49,28 +49,19 @@ final class Checks {
     /** The time after a fault from which nobody is told about it any more. */
     static final Duration ALL_CLEAR = Duration.ofMinutes(5);
 
-    /** Eureka evicts a dead client within twice its lease and one period of its timer. */
-    private static final Duration EUREKA_EVICTION = Duration.ofSeconds(240);
-
-    /** Eureka evicts nobody while this share of its clients sends no heartbeats. */
-    private static final double SELF_PRESERVATION = 0.15;
-
     /** Half of the connections without a login after which MariaDB blocks a host. */
     private static final int HARMLESS_CHECKS = 50;
 
     private static final Set<ProblemKind> BLOCKED =
             Set.of(ProblemKind.UDP_BLOCKED, ProblemKind.TCP_BLOCKED);
 
-    private static final Scope[] DISCOVERY = {Scope.GOSSIP, Scope.BRIDGES, Scope.LINKS};
+    private static final Scope[] DISCOVERY = {Scope.GOSSIP, Scope.AGENTS, Scope.LINKS};
 
     private final World world;
     private final SimSite home;
     private final Faults faults;
     private final ReportedSelections reportedSelections = new ReportedSelections();
     private final Map<SimCaller, Map<String, Observed>> observed = new HashMap<>();
-
-    /** The clients that each bridge has listed while discovery worked. */
-    private final Map<SimBridge, Set<EurekaClient>> listedBefore = new HashMap<>();
 
     private final Map<SimCaller, Duration> suspectedItselfAt = new HashMap<>();
     private boolean hasControl = true;
@@ -132,7 +123,6 @@ final class Checks {
         if (world.now().toSeconds() % 10 == 0) {
             responding.forEach(it -> ReportedCalls.check(world, it.process, responding));
         }
-        servingBridges().forEach(this::checkListing);
         checkHalfNetwork();
         List<String> called = home.callers.stream().flatMap(it -> it.services().stream()).toList();
         for (NodeProcess process : home.processes) {
@@ -212,9 +202,6 @@ final class Checks {
         if (faults.isActive(Scope.STANDBY)
                 || !seen.control.stream().allMatch(it -> world.serves(caller.process.host, it))) {
             seen.control = List.of(); // more than discovery is broken
-        }
-        if (seen.control.stream().anyMatch(this::expiresByItsLease)) {
-            seen.control = List.of();
         }
         seen.control = seen.control.stream().filter(it -> !isHiddenFromNewLinkNodes(it)).toList();
         checkExpiry(caller, selection, seen);
@@ -381,9 +368,6 @@ final class Checks {
         }
         Duration limit = ended.port == Result.NO_REPLY ? CRASH_REMOVAL : REMOVAL;
         return candidate.priority() != Priority.LAST_RESORT
-                && vanishedClients().stream()
-                        .filter(it -> it.program == ended)
-                        .noneMatch(this::eurekaMayKeep)
                 && hasPassed(limit, endedAt)
                 && faults.isCalm(world.since(endedAt).plus(RECOVERY), DISCOVERY);
     }
@@ -407,7 +391,6 @@ final class Checks {
     private void checkReports(SimCaller caller, List<Problem> problems) {
         if (faults.isCalm(ALL_CLEAR, Scope.values())
                 && hasPassed(ALL_CLEAR, disturbedAt)
-                && !eurekaPreservesVanishedClients()
                 && !problems.isEmpty()) {
             throw world.violation(
                     "Rule 2: the system is healthy, but %s reports %s"
@@ -424,87 +407,13 @@ final class Checks {
         }
     }
 
-    /** Compares a bridge with a real Eureka that gets the same heartbeats. */
-    private void checkListing(SimBridge bridge) {
-        List<EurekaClient> running = runningClients();
-        Set<EurekaClient> before = listedBefore.computeIfAbsent(bridge, any -> new HashSet<>());
-        if (faults.isCalm(RECOVERY, DISCOVERY)) {
-            running.stream().filter(it -> bridge.lists(it.program)).forEach(before::add);
-        }
-        for (EurekaClient client : running) {
-            if (!eurekaLists(client, bridge)) {
-                before.remove(client);
-            } else if (before.contains(client) && !bridge.lists(client.program)) {
-                throw world.violation(
-                        "Rule 1: Eureka would list %s, but the bridge %s does not: %s"
-                                .formatted(
-                                        client.program,
-                                        bridge.process,
-                                        bridge.process.catalog().all(client.program.service())));
-            }
-        }
-    }
-
-    /** Returns whether a Eureka server that a caller might ask has evicted a running client. */
-    private boolean expiresByItsLease(Program program) {
-        return runningClients().stream()
-                .filter(it -> it.program == program)
-                .anyMatch(client -> servingBridges().anyMatch(it -> !eurekaLists(client, it)));
-    }
-
-    private Stream<SimBridge> servingBridges() {
-        return home.bridges.stream().filter(it -> it.process.isServing());
-    }
-
-    /** Returns the clients that have ended without a cancellation. */
-    List<EurekaClient> vanishedClients() {
-        return home.clients.stream()
-                .filter(it -> !it.program.isRunning() && !it.isCancelled)
-                .toList();
-    }
-
-    /** A new Eureka server starts the leases that it copies from its peer again. */
-    private boolean eurekaMayKeep(EurekaClient vanished) {
-        return eurekaPreservesVanishedClients()
-                || !hasPassed(EUREKA_EVICTION, Objects.requireNonNull(vanished.program.endedAt))
-                || servingBridges().anyMatch(it -> !hasPassed(EUREKA_EVICTION, it.startedAt));
-    }
-
-    boolean eurekaPreservesVanishedClients() {
-        int vanished = vanishedClients().size();
-        return vanished > 0 && vanished >= SELF_PRESERVATION * (vanished + runningClients().size());
-    }
-
-    /** Returns whether a Eureka server in the place of a bridge would list a running client. */
-    private boolean eurekaLists(EurekaClient client, SimBridge bridge) {
-        if (wasHeard(client, bridge, EurekaClient.LEASE.multipliedBy(2))) {
-            return true;
-        }
-        List<EurekaClient> running =
-                runningClients().stream().filter(it -> !it.heardAt.isEmpty()).toList();
-        long missing =
-                running.stream()
-                        .filter(it -> !wasHeard(it, bridge, EurekaClient.RENEWAL.multipliedBy(2)))
-                        .count();
-        return missing >= SELF_PRESERVATION * running.size();
-    }
-
-    private List<EurekaClient> runningClients() {
-        return home.clients.stream().filter(it -> it.program.isRunning()).toList();
-    }
-
-    private boolean wasHeard(EurekaClient client, SimBridge bridge, Duration time) {
-        return !hasPassed(time, client.heardAt.getOrDefault(bridge, bridge.startedAt));
-    }
-
     /**
      * Checks that each caller has exactly the instances that run. Call it long after the last
      * fault.
      */
     void checkHealed() {
         for (int i = 0; i < 50 && !world.cluster.converged(); i++) {
-            world.cluster.runFor(
-                    Duration.ofMillis(100)); // a bridge's latest news may be on its way
+            world.cluster.runFor(Duration.ofMillis(100)); // the latest news may be on its way
         }
         if (!world.cluster.converged()) {
             throw world.violation(

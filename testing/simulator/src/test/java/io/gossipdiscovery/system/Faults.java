@@ -20,8 +20,8 @@ final class Faults {
     enum Scope {
         /** Packets between the nodes of a site. */
         GOSSIP,
-        /** Heartbeats, the way from the bridges to their clients, or the bridges themselves. */
-        BRIDGES,
+        /** The agents that register other programs. */
+        AGENTS,
         /** Polls, DNS or the link nodes themselves. */
         LINKS,
         /** All instances of a service answer with errors. */
@@ -92,13 +92,8 @@ final class Faults {
     void startAny(Duration duration) {
         List<Supplier<Fault>> kinds =
                 new ArrayList<>(List.of(this::gossip, this::gossip, this::dns, this::errors));
-        if (!running(home.bridges.stream().map(it -> it.process)).isEmpty()) {
-            kinds.addAll(
-                    List.of(
-                            this::heartbeats,
-                            this::clientPorts,
-                            this::bothWays,
-                            this::bridgesDown));
+        if (!running(home.agents.stream()).isEmpty()) {
+            kinds.add(this::agentsDown);
         }
         if (!home.linked.isEmpty()) {
             kinds.addAll(
@@ -107,7 +102,7 @@ final class Faults {
         start(world.pick(kinds).get(), duration);
     }
 
-    /** Splits the gossip of the home site between these processes and all others. */
+    /** Splits the gossip between these processes and all others. */
     void startPartition(List<NodeProcess> side, Duration duration) {
         start(partition(side), duration);
     }
@@ -225,49 +220,6 @@ final class Faults {
         return other(Scope.LINKS, "DNS fails", () -> world.dnsFaults--);
     }
 
-    private Fault heartbeats() {
-        List<String> all = home.clients.stream().map(it -> it.program.host()).toList();
-        List<String> cut = world.random.nextBoolean() ? all : world.some(all);
-        return other(
-                Scope.BRIDGES,
-                "no heartbeats arrive from " + (cut == all ? "any client" : cut),
-                world.firewall.add(
-                        Firewall.Traffic.HEARTBEAT,
-                        (from, to) -> cut == all || cut.contains(from),
-                        Result.NO_REPLY));
-    }
-
-    private Fault clientPorts() {
-        SimBridge bridge =
-                world.pick(home.bridges.stream().filter(it -> it.process.isServing()).toList());
-        Result result = dropOrReject();
-        Runnable repair =
-                world.firewall.add(
-                        Firewall.Traffic.CALL,
-                        (from, to) ->
-                                from.equals(bridge.process.host)
-                                        && home.clients.stream()
-                                                .anyMatch(it -> it.program.host().equals(to)),
-                        result);
-
-        return other(
-                Scope.BRIDGES,
-                "connections from " + bridge.process + " to clients end with " + result,
-                repair);
-    }
-
-    private Fault bothWays() {
-        Fault in = heartbeats();
-        Fault out = clientPorts();
-        return other(
-                Scope.BRIDGES,
-                in.text + ", and " + out.text,
-                () -> {
-                    in.repair.run();
-                    out.repair.run();
-                });
-    }
-
     private Fault polls() {
         List<String> cut = world.some(home.linkNodes).stream().map(it -> it.process.host).toList();
         Result result = dropOrReject();
@@ -278,8 +230,8 @@ final class Faults {
                         Firewall.Traffic.LINK, (from, to) -> cut.contains(from), result));
     }
 
-    private Fault bridgesDown() {
-        return down(Scope.BRIDGES, home, running(home.bridges.stream().map(it -> it.process)));
+    private Fault agentsDown() {
+        return down(Scope.AGENTS, home, running(home.agents.stream()));
     }
 
     private Fault linkNodesDown() {

@@ -16,7 +16,6 @@ final class Firewall {
      */
     enum Traffic {
         CALL,
-        HEARTBEAT,
         LINK
     }
 

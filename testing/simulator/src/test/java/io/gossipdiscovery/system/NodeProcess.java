@@ -1,6 +1,5 @@
 package io.gossipdiscovery.system;
 
-import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.ExternalInstances;
 import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
@@ -23,6 +22,7 @@ import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.sim.SimNode;
+import io.gossipdiscovery.sites.internal.link.ClusterNode;
 import io.gossipdiscovery.sites.internal.link.Scheduler;
 
 import org.jspecify.annotations.Nullable;
@@ -327,12 +327,6 @@ final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, Ca
                 .mapToObj(seed -> world.cluster.node(seed).address())
                 .map(it -> new SeedLookup(it.toString(), List.of(it), ""))
                 .toList();
-    }
-
-    /** Only a client that is also a member needs these, and the model has none. */
-    @Override
-    public List<Instance> terminatedInstances() {
-        return List.of();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.system;
 
+import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
@@ -22,8 +23,11 @@ final class SimSite {
     /** Runs in the other sites, and is called under a name such as {@code ledger--us}. */
     static final String LEDGER = "ledger";
 
-    /** Has Eureka's client. */
+    /** Runs no node, and is registered by agents. */
     static final String LEGACY = "legacy";
+
+    /** Is registered by agents too, and its ports must not be checked. */
+    static final String NOT_PROBED = "batch";
 
     /** The time for which a stopping instance drains. */
     private static final Duration DRAIN = Duration.ofSeconds(2);
@@ -33,8 +37,8 @@ final class SimSite {
     final String name;
     final List<NodeProcess> processes = new ArrayList<>();
     final Map<NodeProcess, Program> providers = new LinkedHashMap<>();
-    final List<SimBridge> bridges = new ArrayList<>();
-    final List<EurekaClient> clients = new ArrayList<>();
+    final List<NodeProcess> agents = new ArrayList<>();
+    final List<Program> external = new ArrayList<>();
     final List<SimLinkNode> linkNodes = new ArrayList<>();
     final List<SimCaller> callers = new ArrayList<>();
 
@@ -52,14 +56,12 @@ final class SimSite {
 
     private final World world;
     private final int firstMachine;
-    private final boolean hasBalancer;
 
     SimSite(World world, String name, String cluster) {
         this.world = world;
         this.name = name;
         firstMachine = World.CLUSTERS.indexOf(cluster) * World.MACHINES;
         hasSeedsInDns = world.random.nextBoolean();
-        hasBalancer = world.random.nextBoolean();
         world.sites.put(cluster, this);
     }
 
@@ -82,7 +84,7 @@ final class SimSite {
 
     /** Returns the programs of a service that run now, and are in service. */
     List<Program> running(String service) {
-        return Stream.concat(providers.values().stream(), clients.stream().map(it -> it.program))
+        return Stream.concat(providers.values().stream(), external.stream())
                 .filter(it -> it.isRunning() && it.service().equals(service))
                 .filter(it -> it.instance.status() == InstanceStatus.UP)
                 .toList();
@@ -117,13 +119,9 @@ final class SimSite {
         return process;
     }
 
-    void startClient(String service) {
-        Program program =
-                newProgram(
-                        service,
-                        "10.1.%d.%d".formatted(firstMachine, clients.size() + 1),
-                        InstanceStatus.UP);
-        clients.add(new EurekaClient(world, this, program, hasBalancer));
+    void startExternal(String service) {
+        String host = "10.1.%d.%d".formatted(firstMachine, external.size() + 1);
+        external.add(newProgram(service, host, InstanceStatus.UP));
     }
 
     private Program newProgram(String service, String host, InstanceStatus status) {
@@ -132,8 +130,17 @@ final class SimSite {
         return program;
     }
 
-    void startBridge() {
-        bridges.add(new SimBridge(start(List.of())));
+    /** Starts an agent that registers all external programs of the site. */
+    void startAgent() {
+        NodeProcess agent = start(List.of());
+        for (Program it : external) {
+            agent.register(
+                    it.service().equals(NOT_PROBED)
+                            ? it.instance.withMetadata(Instance.PROBE, "false")
+                            : it.instance,
+                    ExternalState.ELSEWHERE);
+        }
+        agents.add(agent);
     }
 
     void startCaller(List<String> services) {
@@ -175,8 +182,8 @@ final class SimSite {
     void startLike(NodeProcess old) {
         if (providers.containsKey(old)) {
             startProvider(Objects.requireNonNull(providers.get(old)).service());
-        } else if (bridges.stream().anyMatch(it -> it.process == old)) {
-            startBridge();
+        } else if (agents.contains(old)) {
+            startAgent();
         } else if (linkNodes.stream().anyMatch(it -> it.process == old)) {
             startLinkNode(true);
         } else {

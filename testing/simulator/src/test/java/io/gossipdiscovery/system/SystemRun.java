@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -45,7 +46,7 @@ final class SystemRun {
      * @param isLong whether one fault lasts for hours
      */
     void run(boolean isLong) {
-        startSites();
+        startSites(world.random.nextInt(3));
         world.cluster.runFor(WARM_UP);
         checks.checkHealed();
         runFor(SECOND);
@@ -54,9 +55,6 @@ final class SystemRun {
         }
         for (int episodes = world.random.nextInt(1, 3); episodes > 0; episodes--) {
             runEpisode();
-        }
-        if (checks.eurekaPreservesVanishedClients()) {
-            cancelVanishedClients();
         }
         runFor(Checks.ALL_CLEAR.plus(WARM_UP));
         if (checks.hasSeveralSilentCandidates()) {
@@ -69,14 +67,27 @@ final class SystemRun {
         }
     }
 
-    /** Ends self-preservation as the operator of a Eureka server has to. */
-    private void cancelVanishedClients() {
-        runFor(WARM_UP);
-        world.tell("an operator cancels the clients that have vanished");
-        SimBridge bridge =
-                world.pick(home.bridges.stream().filter(it -> it.process.isServing()).toList());
-        checks.vanishedClients().forEach(it -> it.cancelAt(bridge));
-        checks.disturbedAt = world.now();
+    /**
+     * Restarts all link nodes of another site while they cannot gossip with the instances of one
+     * service, and checks that those instances return afterwards.
+     */
+    void restartLinkNodesDuringPartition() {
+        startSites(1);
+        world.cluster.runFor(WARM_UP);
+        runFor(SECOND);
+        SimSite site = Objects.requireNonNull(world.names.get("us"));
+        List<NodeProcess> old = site.linkNodes.stream().map(it -> it.process).toList();
+        List<NodeProcess> hidden =
+                site.providers.entrySet().stream()
+                        .filter(it -> it.getValue().service().equals(SimSite.LEDGER))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        old.forEach(it -> site.kill(it, false));
+        faults.startPartition(hidden, LONGEST_SHORT_FAULT);
+        runFor(LONGEST_SHORT_FAULT.dividedBy(2));
+        old.forEach(site::startLike);
+        runFor(LONGEST_SHORT_FAULT);
+        checks.checkHealed();
     }
 
     private void runFor(Duration duration) {
@@ -86,9 +97,9 @@ final class SystemRun {
         }
     }
 
-    private void startSites() {
+    private void startSites(int links) {
         world.names.put(home.name, home);
-        home.linked.addAll(World.CLUSTERS.subList(1, world.random.nextInt(1, 4)));
+        home.linked.addAll(World.CLUSTERS.subList(1, 1 + links));
         List<String> called = new ArrayList<>(List.of(SimSite.ORDERS));
         for (String name : home.linked) {
             world.names.put(name, startOtherSite(name, name));
@@ -97,28 +108,22 @@ final class SystemRun {
         repeat(1, 3, () -> home.startProvider(SimSite.ORDERS));
         repeat(0, 1, () -> home.startProvider(SimSite.ORDERS, InstanceStatus.OUT_OF_SERVICE));
         if (world.random.nextInt(3) > 0) {
-            repeat(1, 2, home::startBridge);
-            int clients = world.pick(List.of(1, 2, 5, 10, 20));
-            repeat(clients, clients, () -> startClientSoon(SimSite.LEGACY));
+            int programs = world.pick(List.of(1, 2, 5, 10, 20));
+            repeat(programs, programs, () -> home.startExternal(SimSite.LEGACY));
             called.add(SimSite.LEGACY);
             if (world.random.nextInt(3) == 0) {
-                repeat(1, 2, () -> startClientSoon(SimBridge.NOT_PROBED));
-                called.add(SimBridge.NOT_PROBED);
+                repeat(1, 2, () -> home.startExternal(SimSite.NOT_PROBED));
+                called.add(SimSite.NOT_PROBED);
             }
+            repeat(1, 2, home::startAgent);
         }
         if (!home.linked.isEmpty()) {
             repeat(1, 2, () -> home.startLinkNode(true));
         }
         repeat(1, 2, () -> home.startCaller(called));
         world.tell(
-                "eu has %s, of which %d are bridges, and links to %s"
-                        .formatted(home.processes, home.bridges.size(), home.linked));
-    }
-
-    private void startClientSoon(String service) {
-        world.in(
-                Duration.ofMillis(world.random.nextInt(6_000, 36_000)),
-                () -> home.startClient(service));
+                "eu has %s, of which %d are agents, and links to %s"
+                        .formatted(home.processes, home.agents.size(), home.linked));
     }
 
     private SimSite startOtherSite(String name, String cluster) {
@@ -231,39 +236,19 @@ final class SystemRun {
         SimSite site =
                 world.random.nextBoolean() ? home : world.pick(List.copyOf(world.names.values()));
         int way = world.random.nextInt(3);
-        List<EurekaClient> clients =
-                site.clients.stream()
-                        .filter(
-                                it ->
-                                        it.program.isRunning()
-                                                && it.program.service().equals(SimSite.LEGACY))
-                        .toList();
         List<NodeProcess> providers =
                 site.providers.keySet().stream().filter(NodeProcess::isServing).toList();
-        Program ended;
-        if (!clients.isEmpty() && world.random.nextBoolean()) {
-            EurekaClient client = world.pick(clients);
-            ended = client.program;
-            site.startClient(ended.service());
-            if (way == 0) {
-                client.stop();
-                // Eureka gives up replicating a cancellation to a peer that it cannot reach.
-                client.isCancelled &= faults.isCalm(Duration.ZERO, Scope.GOSSIP, Scope.BRIDGES);
-            } else {
-                client.end(way == 1);
-            }
-        } else if (faults.canReplace(site, 1) && !providers.isEmpty()) {
-            NodeProcess process = world.pick(providers);
-            ended = Objects.requireNonNull(site.providers.get(process));
-            if (way == 0) {
-                site.stop(process);
-            } else {
-                site.kill(process, way == 1);
-            }
-            site.startLike(process);
-        } else {
+        if (!faults.canReplace(site, 1) || providers.isEmpty()) {
             return;
         }
+        NodeProcess process = world.pick(providers);
+        Program ended = Objects.requireNonNull(site.providers.get(process));
+        if (way == 0) {
+            site.stop(process);
+        } else {
+            site.kill(process, way == 1);
+        }
+        site.startLike(process);
         world.tell(ended + List.of(" stops", " crashes", " is killed").get(way));
         checks.disturbedAt = world.now();
         if (way == 2 && world.random.nextBoolean()) {

@@ -133,10 +133,6 @@ final class World {
 
     /** Returns the error for a broken rule, with the seed and what has happened lately. */
     SimFailure violation(String what) {
-        sites.values().stream()
-                .flatMap(it -> it.bridges.stream())
-                .filter(it -> it.process.isAlive())
-                .forEach(it -> tell(it.toString()));
         tell(what);
         return new SimFailure(
                 "%s%n  seed %d (to repeat it: -Dsim.seed=%2$d)%n%s"

@@ -1,11 +1,9 @@
 package io.gossipdiscovery.bridge.internal;
 
 import io.gossipdiscovery.bridge.internal.access.TlsFiles;
-import io.gossipdiscovery.bridge.internal.access.TokenChange;
 import io.gossipdiscovery.bridge.internal.access.Tokens;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
-import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.http.AccessCheck;
 import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
 import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
@@ -23,11 +21,10 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /** Checks that the settings protect each port, and reads the tokens and the certificate. */
 final class BridgeSecuritySetup {
-    private static final Logger log = BackgroundLog.getLogger(RunningBridge.class);
+    private static final Logger log = BackgroundLog.getLogger(Bridge.class);
 
     /** The interval at which the token and certificate files are checked for changes. */
     private static final long RELOAD_SECONDS = 2;
@@ -45,15 +42,15 @@ final class BridgeSecuritySetup {
     /**
      * Checks the settings.
      *
-     * @throws BridgeSettingException if a port has no protection, or a file is wrong
+     * @throws IllegalArgumentException if a port has no protection, or a file is wrong
      */
     BridgeSecuritySetup(BridgeConfig config) {
         this.config = config;
         config.ports().forEach(this::check);
         for (Api api : config.open()) {
             if (!config.ports().containsKey(api)) {
-                throw new BridgeSettingException(
-                        "{open} names %s, but {%1$s} is not set. Set it, or remove it from {open}."
+                throw new IllegalArgumentException(
+                        "--open names %s, but --%1$s is not set. Set it, or remove it from --open."
                                 .formatted(api));
             }
         }
@@ -63,6 +60,7 @@ final class BridgeSecuritySetup {
                         .map(
                                 it ->
                                         new TlsFiles(
+                                                "--tls-",
                                                 it,
                                                 config.privateKey().orElseThrow(),
                                                 Optional.empty()))
@@ -75,39 +73,34 @@ final class BridgeSecuritySetup {
             return;
         }
         String problem =
-                "{%s} is %s, which other machines can reach. "
+                "--%s is %s, which other machines can reach. "
                         .formatted(api, ServerPorts.text(address));
         if (api == Api.DNS) {
-            throw new BridgeSettingException(
+            throw new IllegalArgumentException(
                     problem
-                            + "DNS has no tokens. To let everybody there find your services, add dns to {open}.");
+                            + "DNS has no tokens. To let everybody there find your services, add dns to --open.");
         }
         if (config.tokenFile().isEmpty()) {
-            throw new BridgeSettingException(
+            throw new IllegalArgumentException(
                     problem
-                            + "Set {token-file}. Or, to let everybody there use it, add "
+                            + "Set --token-file. Or, to let everybody there use it, add "
                             + api
-                            + " to {open}.");
+                            + " to --open.");
         }
     }
 
     /**
      * Logs a warning for each port that requires no token, and starts watching the token and TLS
      * files.
-     *
-     * @param changed called whenever the token file has changed
      */
-    void start(Consumer<TokenChange> changed) {
+    void start() {
         for (Api api : config.open()) {
             log.warn(
-                    "The bridge's port for {} is open: everybody who reaches it can {} without a token. Protect it with a firewall.",
-                    api,
-                    api == Api.EUREKA
-                            ? "list, register and remove instances"
-                            : "list your instances");
+                    "The bridge's port for {} is open: everybody who reaches it can list your instances without a token. Protect it with a firewall.",
+                    api);
         }
         if (tokens != null) {
-            watch(() -> tokens.reload().ifPresent(changed));
+            watch(tokens::reload);
         }
         if (tls != null) {
             watch(tls::reload);

@@ -8,7 +8,6 @@ import io.gossipdiscovery.bridge.internal.access.Certificates;
 import io.gossipdiscovery.bridge.internal.access.Tokens;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
-import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 
@@ -43,7 +42,7 @@ class BridgeSecurityTest {
         assertThat(BridgeConfig.create().ports()).isEmpty();
         assertThat(
                         BridgeConfig.create()
-                                .withPort(api, "8761")
+                                .withPort(api, "8500")
                                 .ports()
                                 .get(api)
                                 .getAddress()
@@ -51,11 +50,11 @@ class BridgeSecurityTest {
                 .isTrue();
         BridgeConfig exposed = BridgeConfig.create().withPort(api, "0.0.0.0:0");
 
-        BridgeSettingException error =
+        IllegalArgumentException error =
                 catchThrowableOfType(
-                        BridgeSettingException.class, () -> new BridgeSecuritySetup(exposed));
+                        IllegalArgumentException.class, () -> new BridgeSecuritySetup(exposed));
 
-        assertThat(error.getMessage(name -> "--" + name))
+        assertThat(error.getMessage())
                 .startsWith("--" + api + " is 0.0.0.0:0")
                 .endsWith("add " + api + " to --open.");
         new BridgeSecuritySetup(exposed.withOpen(List.of(api)));
@@ -65,10 +64,10 @@ class BridgeSecurityTest {
     void neitherTokensNorAnotherOpenPortProtectDns() throws IOException {
         BridgeConfig config =
                 BridgeConfig.create()
-                        .withPort(Api.EUREKA, "0.0.0.0:0")
+                        .withPort(Api.CONSUL, "0.0.0.0:0")
                         .withPort(Api.DNS, "[::]:0")
-                        .withOpen(List.of(Api.EUREKA))
-                        .withTokenFile(tokens(TOKEN + " read"));
+                        .withOpen(List.of(Api.CONSUL))
+                        .withTokenFile(tokens(TOKEN));
 
         assertThatThrownBy(() -> new BridgeSecuritySetup(config))
                 .hasMessageContaining("DNS has no tokens");
@@ -80,27 +79,20 @@ class BridgeSecurityTest {
                 "",
                 "70000",
                 "-1",
-                ":8761",
+                ":8500",
                 "localhost",
-                "http://localhost:8761",
-                "localhost:1/eureka"
+                "http://localhost:8500",
+                "localhost:1/v1"
             })
     void aWrongAddressNamesItsSetting(String address) {
         assertThatThrownBy(() -> BridgeConfig.create().withPort(Api.CONSUL, address))
-                .isInstanceOf(BridgeSettingException.class)
-                .hasMessageStartingWith("consul is '" + address + "'");
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageStartingWith("--consul is '" + address + "'");
     }
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "# none",
-                "secret read tags",
-                TOKEN,
-                TOKEN + " write a",
-                TOKEN + " register",
-                "read " + TOKEN
-            })
+            strings = {"# none", "secret", "secret-01234567", TOKEN + " other", TOKEN + "\nsecret"})
     void aWrongTokenFileIsRefusedWithoutShowingAToken(String text) throws IOException {
         Path file = tokens(text);
 
@@ -111,18 +103,18 @@ class BridgeSecurityTest {
 
     @Test
     void aTokenFileMayHaveWindowsLineEndings() throws IOException {
-        Tokens tokens = new Tokens(tokens("# ours\r\n\r\n" + TOKEN + " read\r\n"));
+        Tokens tokens = new Tokens(tokens("# ours\r\n\r\n" + TOKEN + "\r\n"));
         assertThat(tokens.find(TOKEN)).isNotNull();
     }
 
     @Test
     void aChangedTokenFileCountsUnlessItIsWrong() throws IOException {
-        Tokens tokens = new Tokens(tokens(TOKEN + " read"));
+        Tokens tokens = new Tokens(tokens(TOKEN));
         tokens("half a li");
         tokens.reload();
         assertThat(tokens.find(TOKEN)).isNotNull();
 
-        tokens(TOKEN + "-2 read");
+        tokens(TOKEN + "-2");
         tokens.reload();
 
         assertThat(tokens.find(TOKEN)).isNull();
@@ -137,7 +129,7 @@ class BridgeSecurityTest {
                     BridgeConfig.create().withPort(Api.CONSUL, "" + other.getLocalPort());
 
             assertThatThrownBy(() -> Bridge.start(node, config))
-                    .hasMessageContaining("Set consul to a free port");
+                    .hasMessageContaining("Set --consul to a free port");
         }
     }
 
@@ -147,7 +139,7 @@ class BridgeSecurityTest {
         BridgeConfig config =
                 BridgeConfig.create()
                         .withPort(Api.PROMETHEUS, "0")
-                        .withTokenFile(tokens(TOKEN + " read"))
+                        .withTokenFile(tokens(TOKEN))
                         .withTls(own.certificate(), own.key());
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
         trust.init(own.store());
@@ -163,6 +155,15 @@ class BridgeSecurityTest {
                             + "/prometheus";
 
             assertThat(status(client, "https" + url)).isEqualTo(401);
+            assertThat(status(client, "https" + url.replace("prometheus", "metrics")))
+                    .isEqualTo(401);
+            assertThat(
+                            status(
+                                    client,
+                                    "https" + url.replace("prometheus", "metrics?token=" + TOKEN)))
+                    .isEqualTo(200);
+            assertThat(status(client, "https" + url.replace("prometheus", "health/liveness")))
+                    .isEqualTo(200);
             assertThatThrownBy(() -> status(client, "http" + url)).isInstanceOf(IOException.class);
         }
     }

@@ -99,8 +99,8 @@ public record ClusterView(Address node, List<Member> members, Catalog catalog) {
     }
 
     /**
-     * Finds a local instance that a bridge or an agent registers on behalf of another process, by
-     * its id, name or address.
+     * Finds a local instance that an agent registers on behalf of another process, by its id, name
+     * or address.
      */
     public Optional<CatalogEntry> findExternal(String text) {
         return catalog.services().stream()

@@ -5,10 +5,14 @@ import static io.gossipdiscovery.cli.flood.AgentProcess.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.cli.flood.AgentProcess.Port;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.model.ExternalState;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.sites.internal.link.InstanceBatches;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -33,9 +38,9 @@ import java.util.concurrent.FutureTask;
 import java.util.function.IntFunction;
 
 /**
- * While one tenant floods a port or fills the agent, a {@link Witness} uses all ports, and the
- * agent has the heap that the guide recommends. {@code -Dflood.connections=20000} makes the floods
- * larger.
+ * While a site fills its share of the agent and a client floods a port, a {@link Witness} uses all
+ * ports, and the agent has the heap that the guide recommends. {@code -Dflood.connections=20000}
+ * makes the floods larger.
  */
 @Tag("slow")
 @Tag("linux")
@@ -50,6 +55,19 @@ class FloodIT {
     private static final int MAX_OPEN = 12_000;
 
     private static final String HEAP = System.getProperty("flood.heap", "-Xmx192m");
+
+    /** The number of instances of stock, which is the service that the floods ask for. */
+    private static final int STOCK = 2000;
+
+    private static final Map<String, String> METADATA =
+            Map.ofEntries(
+                    Map.entry("management.port", "8080"),
+                    Map.entry("zone", "eu-west-1a"),
+                    Map.entry("version", "2.14.1"),
+                    Map.entry("team", "logistics"),
+                    Map.entry("profile", "production"),
+                    Map.entry("git-commit", "9fceb02"),
+                    Map.entry("description", "x".repeat(500)));
 
     private final RunningNode member =
             RunningNode.start(
@@ -71,28 +89,19 @@ class FloodIT {
     @Test
     @Tag("release")
     void noTenantCanTakeMoreThanItsShare() throws Exception {
-        agent = new AgentProcess(folder, HEAP, member.self().address());
-        try (Witness witness = new Witness(agent, member)) {
-            witness.useAllPorts();
-            Map<String, String> realistic =
-                    Map.of(
-                            "management.port",
-                            "8080",
-                            "zone",
-                            "eu-west-1a",
-                            "version",
-                            "2.14.1",
-                            "team",
-                            "logistics",
-                            "profile",
-                            "production",
-                            "git-commit",
-                            "9fceb02");
-            assertThat(fill(realistic)).as("clients with AWS data").isGreaterThanOrEqualTo(2000);
-            witness.useAllPorts();
+        try (ExportingSite greedy = new ExportingSite(folder, "ap", "parts");
+                ExportingSite modest = new ExportingSite(folder, "sa", "ledger")) {
+            agent = new AgentProcess(folder, HEAP, member.self().address(), greedy, modest);
+            register(member, "stock", "10.1.", STOCK, METADATA);
+            register(greedy.node, "parts", "10.2.", InstanceBatches.MAX_INSTANCES, Map.of());
+            awaitListed("stock", STOCK);
+            awaitListed("parts--ap", InstanceBatches.MAX_INSTANCES);
 
-            for (Flood flood : floods()) {
-                run(flood, witness);
+            try (Witness witness = new Witness(agent, member, modest)) {
+                witness.useAllPorts();
+                for (Flood flood : floods()) {
+                    run(flood, witness);
+                }
             }
         }
     }
@@ -100,28 +109,43 @@ class FloodIT {
     @Test
     void aFullHeapEndsTheAgent() throws Exception {
         agent = new AgentProcess(folder, "-Xmx16m", member.self().address());
+        // JSON escapes each quote, so the list of these instances takes 4 MB.
+        Map<String, String> escaped = new HashMap<>();
+        for (int i = 0; i < 10; i++) {
+            escaped.put("entry" + i, "\"".repeat(1000));
+        }
 
-        assertThatIOException()
-                .isThrownBy(
-                        () -> {
-                            fill(Map.of("escaped", "&".repeat(10_000)));
-                            agent.send(Port.EUREKA, BAD_TOKEN, "GET /eureka/apps", "");
-                        });
+        register(member, "stock", "10.1.", 190, escaped);
 
+        assertThatIOException().isThrownBy(() -> awaitListed("stock", 190));
         assertThat(agent.process.onExit())
                 .succeedsWithin(Witness.LIMIT)
                 .extracting(Process::exitValue)
                 .isEqualTo(3);
     }
 
-    /** Registers instances until one is refused, and returns their number. */
-    private int fill(Map<String, String> metadata) throws IOException {
-        int count = 0;
-        while (agent.register(BAD_TOKEN, "stock", count, metadata) == 204) {
-            count++;
+    private static void register(
+            RunningNode node,
+            String service,
+            String network,
+            int count,
+            Map<String, String> metadata) {
+        for (int i = 0; i < count; i++) {
+            String host = network + i / 250 + "." + i % 250;
+            Instance instance =
+                    Instance.of(service, service + "-" + i, host, 8080).withMetadata(metadata);
+            node.externalInstances().register(instance, ExternalState.ELSEWHERE);
         }
-        System.out.println(count + " instances fit");
-        return count;
+    }
+
+    private void awaitListed(String service, int count) {
+        await(service).atMost(Witness.LIMIT).until(() -> countListed(service), it -> it == count);
+    }
+
+    private int countListed(String service) throws IOException {
+        String list =
+                agent.send(Port.CONSUL, BAD_TOKEN, "GET /v1/catalog/service/" + service).text();
+        return list.split("\"ServiceID\"").length - 1;
     }
 
     private List<Flood> floods() throws IOException {
@@ -148,18 +172,25 @@ class FloodIT {
                                         .put(bytes("GDS1"))
                                         .putInt(1 << 20)
                                         .array()));
+        floods.add(new Flood("unread lists", Port.CONSUL, FloodIT::listRequest));
         floods.add(
                 new Flood(
-                        "unread lists",
-                        Port.EUREKA,
-                        i ->
-                                request(
-                                        BAD_TOKEN,
-                                        i % 2 == 0 ? "GET /eureka/apps" : "GET /eureka/vips/" + i,
-                                        "",
-                                        "")));
+                        "unread targets",
+                        Port.PROMETHEUS,
+                        i -> request(BAD_TOKEN, "GET /prometheus", "")));
         floods.add(new Flood("blocking queries", Port.CONSUL, blockingQueries()));
         return floods;
+    }
+
+    private static byte[] listRequest(int number) {
+        String route =
+                switch (number % 4) {
+                    case 0 -> "agent/services";
+                    case 1 -> "health/state/any";
+                    case 2 -> "health/service/stock";
+                    default -> "health/service/unknown" + number;
+                };
+        return request(BAD_TOKEN, "GET /v1/" + route, "");
     }
 
     private static byte[] ofStranger(int number) {
@@ -168,13 +199,12 @@ class FloodIT {
             case 1 ->
                     request(
                             "guess" + number,
-                            "GET /eureka/apps",
-                            "X: " + "x".repeat(7900) + "\r\n",
-                            "");
+                            "GET /v1/agent/services",
+                            "X: " + "x".repeat(7900) + "\r\n");
             case 2 -> bytes("GET / HTTP/1.1\r\n" + "a:b\r\n".repeat(1500));
             case 3 ->
                     bytes("POST / HTTP/1.1\r\nContent-Length: 65000\r\n\r\n" + "x".repeat(60_000));
-            default -> request("", "GET /health", "", "");
+            default -> request("", "GET /health", "");
         };
     }
 
@@ -183,8 +213,7 @@ class FloodIT {
      * working.
      */
     private IntFunction<byte[]> blockingQueries() throws IOException {
-        String headers =
-                agent.send(Port.CONSUL, BAD_TOKEN, "HEAD /v1/health/service/stock", "").text();
+        String headers = agent.send(Port.CONSUL, BAD_TOKEN, "HEAD /v1/health/service/stock").text();
         String index = headers.replaceFirst("(?s).*X-Consul-Index: (\\d+).*", "$1");
         List<String> routes =
                 List.of(
@@ -201,7 +230,6 @@ class FloodIT {
                                 + "&index="
                                 + index
                                 + (i % 2 == 0 ? "&wait=100ms" : ""),
-                        "",
                         "");
     }
 

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.cli.flood.AgentProcess.Port;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.sites.internal.LinkNode;
 import io.gossipdiscovery.sites.internal.link.SiteSettings;
 
@@ -25,8 +26,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A well-behaved user of each port: a client with a token, a member of the cluster and a linked
- * site.
+ * A well-behaved user of each port: a client with a token, a member of the cluster, a site that
+ * imports and a site that exports.
  */
 final class Witness implements AutoCloseable {
 
@@ -34,14 +35,16 @@ final class Witness implements AutoCloseable {
 
     private final AgentProcess agent;
     private final RunningNode member;
+    private final RunningNode exporter;
     private final RunningNode otherSite =
             RunningNode.start(NodeConfig.local().cluster("eu").bind("127.0.0.1", 0));
     private final LinkNode link;
     private int rounds;
 
-    Witness(AgentProcess agent, RunningNode member) {
+    Witness(AgentProcess agent, RunningNode member, ExportingSite ledgerSite) {
         this.agent = agent;
         this.member = member;
+        exporter = ledgerSite.node;
         Map<String, String> toUs =
                 Map.of(
                         "site",
@@ -56,23 +59,25 @@ final class Witness implements AutoCloseable {
     }
 
     /**
-     * Registers an instance, finds it in every way, and removes it again. Each request must
-     * succeed.
+     * Registers a local and a remote instance, finds them in every way, and removes them again.
+     * Each request must succeed.
      */
     void useAllPorts() throws IOException {
-        String id = AgentProcess.host(++rounds) + ":orders:8080";
-        assertThat(agent.register(GOOD_TOKEN, "orders", rounds, Map.of())).isEqualTo(204);
-        awaitListed(member, "orders", id);
+        String id = "round-" + ++rounds;
+        Instance orders = Instance.of("orders", id, "10.3.0.1", rounds);
+        Instance ledger = Instance.of("ledger", id, "10.4.0.1", rounds);
+        member.register(orders);
+        exporter.register(ledger);
+        awaitListed(member, "ledger--" + exporter.cluster(), id);
         awaitListed(otherSite, "orders--us", id);
-        assertThat(ask(Port.EUREKA, "GET /eureka/apps/orders/" + id)).contains(id);
         assertThat(ask(Port.CONSUL, "GET /v1/health/service/orders")).contains(id);
         assertThat(ask(Port.PROMETHEUS, "GET /health")).contains("UP");
         SimpleResolver resolver = new SimpleResolver(agent.address(Port.DNS));
         resolver.setTCP(true);
         resolver.setTimeout(LIMIT);
         assertThat(resolver.send(dnsQuery("orders")).getSection(Section.ANSWER)).isNotEmpty();
-        ask(Port.EUREKA, "PUT /eureka/apps/orders/" + id);
-        ask(Port.EUREKA, "DELETE /eureka/apps/orders/" + id);
+        member.deregister(orders);
+        exporter.deregister(ledger);
     }
 
     static Message dnsQuery(String service) {
@@ -84,7 +89,7 @@ final class Witness implements AutoCloseable {
     }
 
     private String ask(Port port, String request) throws IOException {
-        AgentProcess.Answer answer = agent.send(port, GOOD_TOKEN, request, "");
+        AgentProcess.Answer answer = agent.send(port, GOOD_TOKEN, request);
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         return answer.text();
     }

@@ -5,7 +5,6 @@ import io.gossipdiscovery.bridge.internal.http.AccessCheck;
 import io.gossipdiscovery.bridge.internal.http.ConnectionQuotas;
 import io.gossipdiscovery.bridge.internal.http.HttpConnection;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
-import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
 import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.internal.common.BackgroundLog;
@@ -14,6 +13,7 @@ import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.sites.internal.exports.Exporter;
 import io.gossipdiscovery.sites.internal.imports.Link;
 import io.gossipdiscovery.sites.internal.imports.SocketLinkNetwork;
+import io.gossipdiscovery.sites.internal.link.ClusterNode;
 import io.gossipdiscovery.sites.internal.link.LinkContext;
 import io.gossipdiscovery.sites.internal.link.LinkCounters;
 import io.gossipdiscovery.sites.internal.link.LinkKeys;
@@ -100,8 +100,7 @@ public final class LinkNode implements AutoCloseable {
     /**
      * Starts the links, and returns when the port is open. Does not wait for another site.
      *
-     * @throws io.gossipdiscovery.bridge.internal.config.BridgeSettingException if a key file is
-     *     wrong or the port is in use
+     * @throws IllegalArgumentException if a key file is wrong or the port is in use
      * @throws IllegalStateException if the node has left or is closed
      */
     public static LinkNode start(RunningNode node, SiteSettings config) {
@@ -111,6 +110,7 @@ public final class LinkNode implements AutoCloseable {
                         .map(
                                 it ->
                                         new TlsFiles(
+                                                "--site-tls-",
                                                 it.certificate(),
                                                 it.key(),
                                                 Optional.of(it.authorities())))
@@ -172,7 +172,7 @@ public final class LinkNode implements AutoCloseable {
                                 connection.start(tls.server());
                             }
                         });
-        InetSocketAddress bound = ServerPorts.await("The link node", "listen", wanted, bind);
+        InetSocketAddress bound = ServerPorts.await("The link node", "site-listen", wanted, bind);
         address = bound;
         watch = node.watch(node::catalog, any -> exporter.catalogChanged(), loop);
         eachTick(() -> exporter.tick(System.nanoTime()));

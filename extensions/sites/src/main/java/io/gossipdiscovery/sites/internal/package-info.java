@@ -1,6 +1,6 @@
 /**
  * Links between sites. {@link io.gossipdiscovery.sites.internal.LinkNode} runs them, with the HTTP
- * server of the bridge. This is not API: applications configure links with properties.
+ * server of the bridge. This is not API: links run in the agent.
  */
 @NullMarked
 package io.gossipdiscovery.sites.internal;

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.sites.internal;
 
-import static io.gossipdiscovery.bridge.internal.registry.Nodes.await;
-import static io.gossipdiscovery.bridge.internal.registry.Nodes.awaitIds;
-import static io.gossipdiscovery.bridge.internal.registry.Nodes.ids;
+import static io.gossipdiscovery.bridge.internal.runtime.Nodes.await;
+import static io.gossipdiscovery.bridge.internal.runtime.Nodes.awaitIds;
+import static io.gossipdiscovery.bridge.internal.runtime.Nodes.ids;
 import static io.gossipdiscovery.sites.internal.Proxy.post;
 import static io.gossipdiscovery.sites.internal.Sites.awaitMore;
 import static io.gossipdiscovery.sites.internal.Sites.awaitProblem;
@@ -267,9 +267,11 @@ class LinkSecurityTest {
         SiteText one = SiteText.of("eu").withLink(sites.link("us"));
 
         assertThatThrownBy(() -> sites.start(encrypted, one))
-                .hasMessageStartingWith("key-file of the link to us has a key of this cluster");
+                .hasMessageStartingWith(
+                        "--link-key-file of the link to us has a key of this cluster");
         assertThatThrownBy(() -> sites.start(us, one.withLink(sites.link("ap"))))
-                .hasMessageStartingWith("key-file of the link to ap has a key of the link to us");
+                .hasMessageStartingWith(
+                        "--link-key-file of the link to ap has a key of the link to us");
     }
 
     @Test

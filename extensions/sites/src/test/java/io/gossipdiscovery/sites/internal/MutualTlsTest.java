@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 
 import io.gossipdiscovery.bridge.internal.access.Certificates;
 import io.gossipdiscovery.bridge.internal.access.Certificates.Identity;
-import io.gossipdiscovery.bridge.internal.registry.Nodes;
+import io.gossipdiscovery.bridge.internal.runtime.Nodes;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.SiteLink;
 

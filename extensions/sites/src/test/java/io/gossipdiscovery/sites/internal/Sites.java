@@ -1,10 +1,10 @@
 package io.gossipdiscovery.sites.internal;
 
-import static io.gossipdiscovery.bridge.internal.registry.Nodes.await;
+import static io.gossipdiscovery.bridge.internal.runtime.Nodes.await;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.gossipdiscovery.bridge.internal.registry.Nodes;
+import io.gossipdiscovery.bridge.internal.runtime.Nodes;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.ExternalState;

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.sites.internal;
 
-import static io.gossipdiscovery.bridge.internal.registry.Nodes.await;
-import static io.gossipdiscovery.bridge.internal.registry.Nodes.awaitIds;
-import static io.gossipdiscovery.bridge.internal.registry.Nodes.ids;
-import static io.gossipdiscovery.bridge.internal.registry.Nodes.instances;
+import static io.gossipdiscovery.bridge.internal.runtime.Nodes.await;
+import static io.gossipdiscovery.bridge.internal.runtime.Nodes.awaitIds;
+import static io.gossipdiscovery.bridge.internal.runtime.Nodes.ids;
+import static io.gossipdiscovery.bridge.internal.runtime.Nodes.instances;
 import static io.gossipdiscovery.sites.internal.Sites.awaitMore;
 import static io.gossipdiscovery.sites.internal.Sites.instance;
 import static io.gossipdiscovery.sites.internal.Sites.register;
@@ -12,7 +12,7 @@ import static io.gossipdiscovery.sites.internal.Sites.url;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.bridge.internal.registry.Nodes;
+import io.gossipdiscovery.bridge.internal.runtime.Nodes;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Runs the in-memory nodes that form a test cluster with the application under test, for as long as
- * the application context exists. Context startup blocks until all nodes know each other.
+ * the application context exists. Context startup blocks until all nodes list the same instances.
  */
 final class TestClusterLifecycle implements SmartLifecycle, AutoCloseable {
     private final GossipTestCluster cluster;

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 class ProblemRecordTest {
 
     private static final NodeProblem OPEN = new NodeProblem(ProblemKind.BRIDGE_OPEN, "No token.");
-    private static final NodeProblem FULL = new NodeProblem(ProblemKind.BRIDGE_FULL, "No room.");
+    private static final NodeProblem BLOCKED = new NodeProblem(ProblemKind.UDP_BLOCKED, "No UDP.");
 
     private final List<String> dropped = new ArrayList<>();
 
@@ -41,7 +41,8 @@ class ProblemRecordTest {
 
     @Test
     void aDeltaAddsAndRemovesProblems() {
-        Rumor.Metadata before = new Rumor.Metadata(TestNode.SELF, 1, encode(List.of(OPEN, FULL)));
+        Rumor.Metadata before =
+                new Rumor.Metadata(TestNode.SELF, 1, encode(List.of(OPEN, BLOCKED)));
         Rumor.Metadata after = new Rumor.Metadata(TestNode.SELF, 2, encode(List.of(OPEN)));
 
         MemberMetadata result = MemberMetadata.read(before).apply(TestRecords.delta(before, after));
@@ -51,15 +52,15 @@ class ProblemRecordTest {
 
     @Test
     void aKindOfALaterReleaseIsSkipped() {
-        assertThat(decode(rename(encode(List.of(OPEN, FULL)), "BRIDGE_OPEN", "BRIDGE_SLOW")))
-                .containsExactly(FULL);
+        assertThat(decode(rename(encode(List.of(OPEN, BLOCKED)), "BRIDGE_OPEN", "BRIDGE_SLOW")))
+                .containsExactly(BLOCKED);
         assertThat(dropped).isEmpty();
     }
 
     @Test
     void aMemberCannotClaimThatTheCallsOfOthersFail() {
-        assertThat(decode(rename(encode(List.of(OPEN, FULL)), "BRIDGE_OPEN", "LAST_RESORT")))
-                .containsExactly(FULL);
+        assertThat(decode(rename(encode(List.of(OPEN, BLOCKED)), "BRIDGE_OPEN", "LAST_RESORT")))
+                .containsExactly(BLOCKED);
         assertThat(dropped).hasSize(1);
     }
 

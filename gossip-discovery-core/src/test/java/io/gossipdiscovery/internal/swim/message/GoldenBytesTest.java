@@ -207,7 +207,7 @@ class GoldenBytesTest {
         assertThat(Arrays.toString(SiteLink.State.values()))
                 .startsWith("[LINKED, CONNECTING, DISCONNECTED, EXPORT_ONLY");
         assertThat(Arrays.toString(ExternalState.values()))
-                .startsWith("[BESIDE, ELSEWHERE, OVERDUE, UNREACHABLE");
+                .startsWith("[BESIDE, ELSEWHERE, UNREACHABLE");
         assertThat(Arrays.toString(MemberStatus.values()))
                 .startsWith("[ALIVE, SUSPECT, DEAD, LEFT");
         assertThat(Arrays.toString(InstanceStatus.values()))

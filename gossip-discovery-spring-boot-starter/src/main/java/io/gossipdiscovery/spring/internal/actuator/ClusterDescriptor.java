@@ -138,8 +138,8 @@ public record ClusterDescriptor(
      *     instance that is no longer in the catalog
      * @param override status that an operator set manually in this application's registry, or null
      * @param ended when and why the instance stopped, if it is no longer in the catalog
-     * @param registrar the bridge or agent that registers the instance, if the instance's process
-     *     runs no node itself
+     * @param registrar the agent that registers the instance, if the instance's process runs no
+     *     node itself
      */
     public record InstanceDescriptor(
             String id,
@@ -179,8 +179,8 @@ public record ClusterDescriptor(
     }
 
     /**
-     * A node that registers an instance on behalf of another process, such as a bridge for a Eureka
-     * client.
+     * A node that registers an instance on behalf of another process, such as an agent for a
+     * database.
      *
      * @param name the name of the member, or its address
      * @param gone whether the node has died, left or restarted, and no other node has taken over

@@ -14,7 +14,6 @@ import io.gossipdiscovery.internal.report.NodeActivity.RejectedSender;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 
 import org.jspecify.annotations.Nullable;
@@ -58,18 +57,10 @@ public record SelfDescriptor(
         ON,
         /** Not encrypted, but only this machine can reach the node. */
         OFF,
-        /** Other machines can use the node or its bridge without a key or a token. */
+        /** Other machines can use the node without a key. */
         UNPROTECTED;
 
         static Encryption of(RunningNode running) {
-            // A bridge that requires no token makes the cluster unprotected, because anyone can
-            // register there and receive calls without knowing the cluster's key.
-            if (running.members().stream()
-                    .limit(1)
-                    .flatMap(self -> self.problems().stream())
-                    .anyMatch(it -> it.kind() == ProblemKind.BRIDGE_OPEN)) {
-                return UNPROTECTED;
-            }
             EncryptionStatus status = running.diagnostics().encryption();
             if (!status.acceptsPlain()) {
                 return ON;

@@ -26,9 +26,9 @@ public final class HistoryMemberLookup {
     }
 
     /**
-     * Returns the member to name in a history entry about an instance. If a node such as a bridge
+     * Returns the member to name in a history entry about an instance. If a node such as an agent
      * only registers the instance for another process, the result is a placeholder member with just
-     * that instance. The entry then does not read as a failure of the bridge.
+     * that instance. The entry then does not read as a failure of the agent.
      */
     public static Optional<Member> of(GossipDiscovery node, CatalogEntry entry) {
         if (entry.isExternal()) {

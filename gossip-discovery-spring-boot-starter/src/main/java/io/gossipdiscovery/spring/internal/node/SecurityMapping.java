@@ -9,8 +9,8 @@ import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.KeySource;
 import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
 import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.spring.internal.properties.FileProperty;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
-import io.gossipdiscovery.spring.spi.FileProperty;
 import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import java.util.List;

@@ -56,12 +56,6 @@ public final class FrozenSwitches implements BeanFactoryPostProcessor {
         if (!binder.bind(needed, Bindable.listOf(String.class)).orElseGet(List::of).isEmpty()) {
             facts.add(needed + " is set");
         }
-        if (!BridgePorts.present(environment).isEmpty()) {
-            facts.add(PREFIX + ".bridge is set");
-        }
-        if (!LinkPropertiesCheck.present(environment).isEmpty()) {
-            facts.add(PREFIX + ".sites is set");
-        }
         return facts;
     }
 

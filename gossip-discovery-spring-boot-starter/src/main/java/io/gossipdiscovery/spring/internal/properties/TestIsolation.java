@@ -22,7 +22,7 @@ import java.util.UUID;
 /**
  * Keeps each test in its own cluster, so that tests do not join other applications. A test can opt
  * out by {@linkplain #clusterOfTest setting a cluster name}, in which case the application's
- * properties are kept. Fixed bridge ports and links to real sites are disabled even then.
+ * properties are kept.
  */
 public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     /** Property that Spring Boot sets in the environment of every {@code @SpringBootTest}. */
@@ -86,8 +86,6 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
      */
     public static void isolate(ConfigurableEnvironment environment) {
         MutablePropertySources sources = environment.getPropertySources();
-        BridgePorts.turnOffFixedOnes(environment);
-        LinkPropertiesCheck.turnOffRealOnes(environment);
         if (!isSet(environment, "spring.application.name") && !isSet(environment, SERVICE_NAME)) {
             sources.addLast(
                     new MapPropertySource(

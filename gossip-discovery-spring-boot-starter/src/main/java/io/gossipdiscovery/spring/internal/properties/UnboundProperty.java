@@ -9,7 +9,6 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
@@ -34,7 +33,6 @@ import java.util.stream.StreamSupport;
 record UnboundProperty(String name, String source) {
 
     private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of(PREFIX);
-    private static final ConfigurationPropertyName LINKS = ROOT.append("sites.links");
 
     private static final Pattern SECURITY_WORD =
             Pattern.compile(
@@ -82,15 +80,7 @@ record UnboundProperty(String name, String source) {
             return List.of();
         }
         BoundNames bound = new BoundNames(source);
-        bound.bind(ROOT, GossipDiscoveryProperties.class);
-        bound.bind(ROOT, ExtensionProperties.class);
-        // Each link is also bound on its own, because a source may override a single link.
-        names.stream()
-                .filter(LINKS::isAncestorOf)
-                .map(name -> name.chop(LINKS.getNumberOfElements() + 1))
-                .filter(link -> link.getLastElement(Form.UNIFORM).matches("\\d+"))
-                .distinct()
-                .forEach(link -> bound.bind(link, ExtensionProperties.Link.class));
+        new Binder(source).bind(ROOT, Bindable.of(GossipDiscoveryProperties.class), bound);
 
         return names.stream()
                 .filter(name -> !bound.contains(name) && !isServiceVariable(source, name))
@@ -150,10 +140,6 @@ record UnboundProperty(String name, String source) {
 
         BoundNames(ConfigurationPropertySource source) {
             this.source = source;
-        }
-
-        void bind(ConfigurationPropertyName prefix, Class<?> type) {
-            new Binder(source).bind(prefix, Bindable.of(type), this);
         }
 
         boolean contains(ConfigurationPropertyName name) {

@@ -30,16 +30,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares {@code docs/reference/properties.md} with the configuration metadata of the starter and
- * its extensions. To write the table of the page again, run this test with {@code
- * -Dproperties.rewrite=true}.
+ * Compares {@code docs/reference/properties.md} with the configuration metadata of the starter. To
+ * write the table of the page again, run this test with {@code -Dproperties.rewrite=true}.
  */
 class PropertiesPageTest {
     private static final Path DOCS = Path.of("../docs");
     private static final Path PAGE = DOCS.resolve("reference/properties.md");
     private static final Path README = Path.of("../README.md");
-    private static final String METADATA =
-            "../extensions/%s/src/main/resources/META-INF/spring-configuration-metadata.json";
     private static final String TABLE = "| property | default | meaning |\n|---|---|---|\n";
     private static final Pattern NAME =
             Pattern.compile("gossip\\.discovery(\\.[a-z][a-z-]*)+(?![a-z*])");
@@ -52,8 +49,6 @@ class PropertiesPageTest {
     private static final List<Pattern> SECTIONS =
             List.of(
                     Pattern.compile(".*"),
-                    Pattern.compile(".*\\.bridge\\..*"),
-                    Pattern.compile(".*\\.sites\\..*"),
                     Pattern.compile(
                             ".*\\.(health|load-balancer(?!\\.fallback)|shutdown|order|preset|security\\.mode)(\\..*)?"),
                     TIMING,
@@ -167,23 +162,19 @@ class PropertiesPageTest {
                 : value.toString().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Reads the properties of this starter and of its extensions, sorted by name. */
+    /** Reads the properties of this starter , sorted by name. */
     private static Map<String, Map<?, ?>> properties() {
         Map<String, Map<?, ?>> properties = new TreeMap<>();
         try (InputStream in =
                 GossipDiscoveryProperties.class.getResourceAsStream(
                         "/META-INF/spring-configuration-metadata.json")) {
             String json = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            String bridge = Files.readString(Path.of(METADATA.formatted("bridge")));
-            String sites = Files.readString(Path.of(METADATA.formatted("sites")));
-            for (String file : List.of(json, bridge, sites)) {
-                Object all = JsonParserFactory.getJsonParser().parseMap(file).get("properties");
-                for (Object entry : (List<?>) all) {
-                    Map<?, ?> property = (Map<?, ?>) entry;
-                    String name = (String) property.get("name");
-                    if (name.startsWith(PREFIX + ".")) {
-                        properties.put(name, property);
-                    }
+            Object all = JsonParserFactory.getJsonParser().parseMap(json).get("properties");
+            for (Object entry : (List<?>) all) {
+                Map<?, ?> property = (Map<?, ?>) entry;
+                String name = (String) property.get("name");
+                if (name.startsWith(PREFIX + ".")) {
+                    properties.put(name, property);
                 }
             }
         } catch (IOException e) {

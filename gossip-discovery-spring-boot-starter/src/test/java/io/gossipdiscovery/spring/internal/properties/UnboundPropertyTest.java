@@ -17,7 +17,6 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 import java.io.IOException;
-import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -54,11 +53,7 @@ class UnboundPropertyTest {
     @Test
     void aSpellingOfAPropertyIsReportedExactlyIfSpringBootDoesNotBindIt() throws IOException {
         List<String> inLists =
-                Stream.of(
-                                "services[0].name",
-                                "sites.links[1].key-file",
-                                "sites.links[0].import[0]",
-                                "security.key[0]")
+                Stream.of("services[0].name", "security.key[0]")
                         .map(name -> PREFIX + "." + name)
                         .toList();
 
@@ -86,20 +81,6 @@ class UnboundPropertyTest {
         }
     }
 
-    @Test
-    void eachPropertyOfAnExtensionIsInTheReference() throws IOException {
-        List<String> documented = documented().stream().map(name -> name.replace("-", "")).toList();
-
-        for (RecordComponent group : ExtensionProperties.class.getRecordComponents()) {
-            for (RecordComponent setting : group.getType().getRecordComponents()) {
-                String name = PREFIX + "." + group.getName() + "." + setting.getName();
-                assertThat(documented)
-                        .as(name)
-                        .anyMatch(it -> it.startsWith(name.toLowerCase(Locale.ROOT)));
-            }
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -113,10 +94,7 @@ class UnboundPropertyTest {
                 "gossip.discovery.keyFile=x",
                 "gossip.discovery.encryption.enabled=true",
                 "gossip.discovery.ssl.enabled=true",
-                "gossip.discovery.token-file=x",
-                "gossip.discovery.bridge.token=x",
-                "gossip.discovery.bridge.tls=true",
-                "gossip.discovery.sites.links[1].key=x"
+                "gossip.discovery.token-file=x"
             })
     void aMisplacedSecurityPropertyIsRecognized(String property) {
         assertThat(find(file(property)))
@@ -130,7 +108,6 @@ class UnboundPropertyTest {
                 "gossip.discovery.ejection-time",
                 "gossip.discovery.bind.seeds",
                 "gossip.discovery.bind.addresslist",
-                "gossip.discovery.bridge.eurka",
                 "gossip.discovery.services[0].prot"
             })
     void anotherUnknownPropertyIsNoSecurityProperty(String name) {
@@ -150,7 +127,6 @@ class UnboundPropertyTest {
                 "gossip.discovery.services=",
                 "gossip.discovery.services[0].metadata=",
                 "gossip.discovery.metadata=",
-                "gossip.discovery.bridge=",
                 "gossip.discovery.bind.port=not a number",
                 "gossip.discovery.bind.port=${unknown}",
                 "gossip.topic=x",
@@ -201,9 +177,9 @@ class UnboundPropertyTest {
         CompositePropertySource imported = new CompositePropertySource("imported");
         imported.addPropertySource(file("gossip.discovery.zome=c"));
 
-        assertThat(find(variables("GOSSIP_DISCOVERY_BRIDGE_TOKEN=a"), imported))
+        assertThat(find(variables("GOSSIP_DISCOVERY_TOKEN=a"), imported))
                 .containsExactly(
-                        new UnboundProperty("GOSSIP_DISCOVERY_BRIDGE_TOKEN", "systemEnvironment"),
+                        new UnboundProperty("GOSSIP_DISCOVERY_TOKEN", "systemEnvironment"),
                         new UnboundProperty("gossip.discovery.zome", "imported"));
     }
 

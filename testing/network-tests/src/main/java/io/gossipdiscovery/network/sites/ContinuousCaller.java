@@ -52,8 +52,7 @@ final class ContinuousCaller {
         }
         Instance next = instances.get(earlier.total() % instances.size());
         try {
-            String answer =
-                    SiteProcess.http("GET", "http://" + next.host() + ":" + next.port() + "/", "");
+            String answer = SiteProcess.get("http://" + next.host() + ":" + next.port() + "/");
             return answer.startsWith("200") ? earlier.plusSuccess() : earlier.plusFailure(answer);
         } catch (IOException e) {
             return earlier.plusFailure(next.host() + ": " + e);

@@ -44,7 +44,7 @@ import java.util.concurrent.Executors;
  * call NODE SERVICE                calls the first instance of the selection
  * start-calls NODE SERVICE         starts a {@link ContinuousCaller}
  * stop-calls                       stops it, and answers its {@link Calls}
- * http METHOD URL [BODY]           answers the status and the body
+ * get URL                          answers the status and the body
  * proxy HOST URL                   starts a {@link HostileProxy}
  * proxy-mode MODE
  * proxy-count                      answers the number of answers in this mode
@@ -116,14 +116,14 @@ final class SiteProcess {
             case "deregister" -> node(words[1]).deregister(instance(words[1], words[2]));
             case "call" -> {
                 Instance first = node(words[1]).select(words[2]).instances().get(0);
-                return http("GET", "http://" + first.host() + ":" + first.port() + "/", "");
+                return get("http://" + first.host() + ":" + first.port() + "/");
             }
             case "start-calls" -> caller.start(node(words[1]), words[2]);
             case "stop-calls" -> {
                 return caller.stop().line();
             }
-            case "http" -> {
-                return http(words[1], words[2], words.length > 3 ? words[3] : "");
+            case "get" -> {
+                return get(words[1]);
             }
             case "proxy" -> proxy.start(words[1], URI.create(words[2]));
             case "proxy-mode" -> proxy.setMode(HostileProxy.Mode.valueOf(words[1]));
@@ -195,17 +195,11 @@ final class SiteProcess {
         return Instance.of(service, service + "-" + node, network + node, Wan.SERVICE_PORT);
     }
 
-    /** Sends a request, and returns the status and the body of the answer. */
-    static String http(String method, String url, String body) throws IOException {
+    /** Sends a GET request, and returns the status and the body of the answer. */
+    static String get(String url) throws IOException {
         var connection = (HttpURLConnection) URI.create(url).toURL().openConnection();
-        connection.setRequestMethod(method);
         connection.setConnectTimeout(30_000);
         connection.setReadTimeout(120_000);
-        if (!body.isEmpty()) {
-            connection.setRequestProperty("Content-Type", "application/json");
-            connection.setDoOutput(true);
-            connection.getOutputStream().write(body.getBytes(UTF_8));
-        }
         int status = connection.getResponseCode();
         try (InputStream in =
                 status < 400 ? connection.getInputStream() : connection.getErrorStream()) {

@@ -228,10 +228,17 @@ public final class Sites implements AutoCloseable {
     /** Runs any program in a site until this is closed. Returns its output, which grows. */
     public StringBuffer startProgram(String site, List<String> command) {
         StringBuffer output = new StringBuffer();
-        programs.add(
-                ChildProcess.startGuarded(
-                        wan.namespace(site).inside(command), line -> output.append(line + "\n")));
+        startProgram(site, command, output);
         return output;
+    }
+
+    /** Runs a program whose output is appended to a buffer. Ending the result kills the program. */
+    ChildProcess startProgram(String site, List<String> command, StringBuffer output) {
+        ChildProcess program =
+                ChildProcess.startGuarded(
+                        wan.namespace(site).inside(command), line -> output.append(line + "\n"));
+        programs.add(program);
+        return program;
     }
 
     private void read(String line) {

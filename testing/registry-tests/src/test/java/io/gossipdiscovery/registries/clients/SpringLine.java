@@ -20,9 +20,6 @@ public enum SpringLine {
     BOOT_3_5("3.5.16", "2025.0.0"),
     BOOT_4(System.getProperty("spring-boot.version"), System.getProperty("spring-cloud.version"));
 
-    public static final String EUREKA = "spring-cloud-starter-netflix-eureka-client";
-    public static final String CONSUL = "spring-cloud-starter-consul-discovery";
-
     private final String boot;
     private final String cloud;
 
@@ -32,12 +29,11 @@ public enum SpringLine {
     }
 
     /**
-     * Starts the application in a process of its own, and returns at once.
+     * Starts the application with Consul's client in a process of its own, and returns at once.
      *
-     * @param starter {@link #EUREKA} or {@link #CONSUL}
      * @param settings each has the form {@code name=value}. A later one overrides an earlier one
      */
-    public ChildProcess start(String starter, String name, int port, List<String> settings) {
+    public ChildProcess start(String name, int port, List<String> settings) {
         List<String> all = new ArrayList<>();
         all.add("spring.application.name=" + name);
         all.add("server.address=127.0.0.1");
@@ -48,7 +44,7 @@ public enum SpringLine {
         Map<String, String> arguments = new LinkedHashMap<>();
         all.forEach(pair -> arguments.put(pair.substring(0, pair.indexOf('=')), "--" + pair));
         try {
-            String classPath = classPath(starter);
+            String classPath = classPath();
             return Programs.java(name, classPath, OldApplication.class, arguments.values());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -56,8 +52,8 @@ public enum SpringLine {
     }
 
     /** Asks Maven the first time. Test classes that run at the same time may both do so. */
-    private synchronized String classPath(String starter) throws IOException {
-        Path known = Programs.FOLDER.resolve(starter + "-" + boot + "-" + cloud + ".txt");
+    private synchronized String classPath() throws IOException {
+        Path known = Programs.FOLDER.resolve("class-path-" + boot + "-" + cloud + ".txt");
         Path folder = Files.createTempDirectory(Files.createDirectories(Programs.FOLDER), "spring");
         if (!Files.exists(known)) {
             copy("/clients/pom.xml", folder.resolve("pom.xml"));
@@ -71,7 +67,6 @@ public enum SpringLine {
                     "-Dmaven.repo.local=" + System.getProperty("maven.repo.local"),
                     "-Dboot=" + boot,
                     "-Dcloud=" + cloud,
-                    "-Dstarter=" + starter,
                     "-Dmdep.outputFile=" + output,
                     "dependency:build-classpath");
             Files.move(output, known, StandardCopyOption.ATOMIC_MOVE);
@@ -81,7 +76,7 @@ public enum SpringLine {
         return folder + File.pathSeparator + Files.readString(known).strip();
     }
 
-    static void copy(String resource, Path to) throws IOException {
+    private static void copy(String resource, Path to) throws IOException {
         Files.createDirectories(to.getParent());
         try (InputStream in = SpringLine.class.getResourceAsStream(resource)) {
             Files.write(to, in.readAllBytes());

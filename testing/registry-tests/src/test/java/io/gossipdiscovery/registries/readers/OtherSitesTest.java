@@ -7,9 +7,7 @@ import static io.gossipdiscovery.registries.readers.Shop.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.config.Api;
-import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
@@ -23,8 +21,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.net.URI;
@@ -131,26 +127,16 @@ class OtherSitesTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {SpringLine.CONSUL, SpringLine.EUREKA})
-    void springsClientsCallByNameAndFailover(String starter) throws Exception {
-        try (Bridge eureka =
-                        Bridge.start(shop.node, BridgeConfig.create().withPort(Api.EUREKA, "0"));
-                ChildProcess application =
-                        SpringLine.BOOT_4.start(
-                                starter,
-                                "cart",
-                                port,
-                                List.of(
-                                        "spring.cloud.consul.host=127.0.0.1",
-                                        "spring.cloud.consul.port=" + shop.port(Api.CONSUL),
-                                        "spring.cloud.consul.discovery.register=false",
-                                        "eureka.client.register-with-eureka=false",
-                                        "eureka.client.registry-fetch-interval-seconds=1",
-                                        "eureka.client.service-url.defaultZone=http://127.0.0.1:"
-                                                + eureka.addresses().get(Api.EUREKA).getPort()
-                                                + "/eureka"))) {
-            await().atMost(Shop.LIMIT).until(eureka::isReady);
+    @Test
+    void springsConsulClientCallsByNameAndFailsOver() throws Exception {
+        try (ChildProcess application =
+                SpringLine.BOOT_4.start(
+                        "cart",
+                        port,
+                        List.of(
+                                "spring.cloud.consul.host=127.0.0.1",
+                                "spring.cloud.consul.port=" + shop.port(Api.CONSUL),
+                                "spring.cloud.consul.discovery.register=false"))) {
             Shop.assertSees(() -> instances("orders--us"), "by name", SECOND);
             get("/call/orders--us");
             assertFailsOverAndComesBack(() -> instances("orders"));

@@ -39,7 +39,6 @@ class SpringConsulClientTest {
         try (Shop shop = new Shop();
                 ChildProcess application =
                         line.start(
-                                SpringLine.CONSUL,
                                 "cart",
                                 port,
                                 List.of(

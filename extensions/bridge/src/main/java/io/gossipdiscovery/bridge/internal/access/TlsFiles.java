@@ -1,6 +1,5 @@
 package io.gossipdiscovery.bridge.internal.access;
 
-import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.common.SecretFile;
 import io.netty.channel.Channel;
@@ -48,6 +47,7 @@ public final class TlsFiles {
      */
     private static final int DNS_NAME = 2;
 
+    private final String optionPrefix;
     private final SecretFile certificate;
     private final SecretFile key;
     private final Optional<SecretFile> authorities;
@@ -61,20 +61,22 @@ public final class TlsFiles {
     /**
      * Reads the files.
      *
+     * @param optionPrefix how the options for these files begin, such as {@code --tls-}
      * @param authorities the certificates that are trusted for mutual TLS. Without them, the server
      *     asks for no certificate
-     * @throws BridgeSettingException if a file is wrong
+     * @throws IllegalArgumentException if a file is wrong
      */
-    public TlsFiles(Path certificate, Path key, Optional<Path> authorities) {
-        this.certificate = file(certificate, "{tls-certificate}");
-        this.key = file(key, "{tls-key}");
-        this.authorities = authorities.map(it -> file(it, "{tls-trust}"));
+    public TlsFiles(String optionPrefix, Path certificate, Path key, Optional<Path> authorities) {
+        this.optionPrefix = optionPrefix;
+        this.certificate = file(certificate, optionPrefix + "certificate");
+        this.key = file(key, optionPrefix + "key");
+        this.authorities = authorities.map(it -> file(it, optionPrefix + "trust"));
         contexts = build(read());
     }
 
     private static SecretFile file(Path path, String setting) {
         return new SecretFile(
-                path.toString(), "the file in " + setting, BridgeSettingException::new);
+                path.toString(), "the file in " + setting, IllegalArgumentException::new);
     }
 
     public SslContext server() {
@@ -99,7 +101,7 @@ public final class TlsFiles {
             }
             isBroken = false;
             return hasChanged;
-        } catch (BridgeSettingException e) {
+        } catch (IllegalArgumentException e) {
             if (!isBroken) {
                 log.warn("The earlier TLS certificate stays in use. {}", e.getMessage());
             }
@@ -112,7 +114,7 @@ public final class TlsFiles {
         return new Pem(certificate.read(), key.readPrivate(), authorities.map(SecretFile::read));
     }
 
-    private static Contexts build(Pem pem) {
+    private Contexts build(Pem pem) {
         try {
             SslContextBuilder server =
                     SslContextBuilder.forServer(stream(pem.certificate), stream(pem.key));
@@ -132,9 +134,10 @@ public final class TlsFiles {
                     server.sslProvider(SslProvider.JDK).sessionCacheSize(MAX_SESSIONS).build(),
                     client.sslProvider(SslProvider.JDK).build());
         } catch (SSLException | GeneralSecurityException | IllegalArgumentException e) {
-            throw new BridgeSettingException(
-                    (pem.authorities.isPresent() ? "{tls-trust}, " : "")
-                            + "{tls-certificate} and {tls-key} must be PEM files, the key in PKCS #8 without a password. "
+            throw new IllegalArgumentException(
+                    (pem.authorities.isPresent() ? optionPrefix + "trust, " : "")
+                            + "%scertificate and %1$skey must be PEM files, the key in PKCS #8 without a password. "
+                                    .formatted(optionPrefix)
                             + e.getMessage());
         }
     }

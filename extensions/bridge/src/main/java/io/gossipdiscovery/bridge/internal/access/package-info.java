@@ -1,4 +1,4 @@
-/** Access tokens, the permissions that they grant, and TLS certificates. */
+/** Access tokens and TLS certificates. */
 @NullMarked
 package io.gossipdiscovery.bridge.internal.access;
 

@@ -6,8 +6,6 @@ import java.util.Locale;
 
 /** A protocol that a {@link Bridge} serves on a port of its own. */
 public enum Api {
-    /** Eureka's API, to register and to read. Its usual port is 8761. */
-    EUREKA,
     /** The part of Consul's API that reads services. Its usual port is 8500. */
     CONSUL,
     /**
@@ -17,7 +15,7 @@ public enum Api {
     DNS,
     /**
      * Serves scrape targets for Prometheus' HTTP service discovery at {@code /prometheus}. The
-     * Eureka and Consul ports serve this path too.
+     * Consul port serves this path too.
      */
     PROMETHEUS;
 

@@ -5,7 +5,6 @@ import io.gossipdiscovery.bridge.internal.Bridge;
 import org.jspecify.annotations.Nullable;
 
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
@@ -19,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * The settings of a {@link Bridge}. Immutable: each {@code with} method returns a copy, or throws a
- * {@link BridgeSettingException}.
+ * The settings of a {@link Bridge}. Immutable: each {@code with} method returns a copy, or throws
+ * an {@link IllegalArgumentException}.
  */
 public final class BridgeConfig {
     private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
@@ -37,8 +36,6 @@ public final class BridgeConfig {
         @Nullable Path tokenFile;
         @Nullable Path certificate;
         @Nullable Path privateKey;
-        List<URI> copyFrom = List.of();
-        List<String> noProbe = List.of();
         @Nullable String datacenter;
         String domain = "consul";
 
@@ -75,7 +72,7 @@ public final class BridgeConfig {
     public BridgeConfig withPort(Api api, String address) {
         Map<Api, InetSocketAddress> ports = new EnumMap<>(Api.class);
         ports.putAll(values.ports);
-        ports.put(api, ListenAddress.parse(api.toString(), address, 8761));
+        ports.put(api, ListenAddress.parse(api.toString(), address, 8500));
         return with(it -> it.ports = Collections.unmodifiableMap(ports));
     }
 
@@ -91,9 +88,7 @@ public final class BridgeConfig {
      * Requires an access token on each HTTP port that is not {@linkplain #withOpen open}. The
      * bridge reloads the token file when it changes.
      *
-     * @param file a file with one token and its permission per line, such as {@code TOKEN read} or
-     *     {@code TOKEN register orders,stock-*}. The permission to register includes the permission
-     *     to read
+     * @param file a file with one token per line
      */
     public BridgeConfig withTokenFile(Path file) {
         return with(it -> it.tokenFile = file);
@@ -115,33 +110,6 @@ public final class BridgeConfig {
     }
 
     /**
-     * Makes the bridge copy the registrations of an existing Eureka server every 5 s, for use
-     * during a migration.
-     *
-     * @param servers URLs such as {@code http://user:password@eureka:8761/eureka}. The first server
-     *     that answers is used
-     */
-    public BridgeConfig withCopyFrom(List<URI> servers) {
-        for (URI server : servers) {
-            if (server.getHost() == null || !String.valueOf(server.getScheme()).matches("https?")) {
-                throw new BridgeSettingException(
-                        "{copy-from} is no HTTP URL. Write one such as http://eureka:8761/eureka.");
-            }
-        }
-        return with(it -> it.copyFrom = List.copyOf(servers));
-    }
-
-    /**
-     * Forbids all nodes to check the ports of these services, which they do while no bridge has
-     * registered the instances.
-     *
-     * @param services service names, in which {@code *} stands for any text
-     */
-    public BridgeConfig withNoProbe(List<String> services) {
-        return with(it -> it.noProbe = List.copyOf(services));
-    }
-
-    /**
      * Sets this cluster's datacenter name in Consul's API and in DNS. The default is the cluster's
      * site name, or {@code dc1} if it has none. The site name is always accepted in queries as
      * well.
@@ -149,8 +117,8 @@ public final class BridgeConfig {
     public BridgeConfig withDatacenter(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         if (!LABEL.matcher(lower).matches()) {
-            throw new BridgeSettingException(
-                    "{datacenter} is '" + name + "'. Use up to 63 letters, digits and hyphens.");
+            throw new IllegalArgumentException(
+                    "--datacenter is '" + name + "'. Use up to 63 letters, digits and hyphens.");
         }
         return with(it -> it.datacenter = lower);
     }
@@ -160,8 +128,8 @@ public final class BridgeConfig {
         String lower = name.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
         if (lower.length() > 100
                 || !List.of(lower.split("\\.", -1)).stream().allMatch(LABEL.asMatchPredicate())) {
-            throw new BridgeSettingException(
-                    "{domain} is '" + name + "'. Use up to 100 letters, digits, hyphens and dots.");
+            throw new IllegalArgumentException(
+                    "--domain is '" + name + "'. Use up to 100 letters, digits, hyphens and dots.");
         }
         return with(it -> it.domain = lower);
     }
@@ -189,19 +157,6 @@ public final class BridgeConfig {
     /** Returns the file with the private key for HTTPS. */
     public Optional<Path> privateKey() {
         return Optional.ofNullable(values.privateKey);
-    }
-
-    /**
-     * Returns the URLs of the Eureka servers to copy registrations from. The first server that
-     * answers is used.
-     */
-    public List<URI> copyFrom() {
-        return values.copyFrom;
-    }
-
-    /** Returns the patterns of the services whose ports no node may check. */
-    public List<String> noProbe() {
-        return values.noProbe;
     }
 
     /** Returns the configured datacenter name in lower case, or {@code dc1} if none is set. */

@@ -14,7 +14,7 @@ public final class ListenAddress {
      * Parses a listen address of the form {@code HOST:PORT} or {@code PORT}. If only a port is
      * given, the host is the loopback address.
      *
-     * @throws BridgeSettingException if the text has neither form
+     * @throws IllegalArgumentException if the text has neither form
      */
     public static InetSocketAddress parse(String setting, String text, int usualPort) {
         String address = text.strip();
@@ -31,8 +31,8 @@ public final class ListenAddress {
         } catch (URISyntaxException | IllegalArgumentException e) {
             // Fall through to the exception below, which explains the expected format.
         }
-        throw new BridgeSettingException(
-                "{%s} is '%s'. Write a port such as %d for this machine only, or an address of this machine and a port such as 0.0.0.0:%3$d."
+        throw new IllegalArgumentException(
+                "--%s is '%s'. Write a port such as %d for this machine only, or an address of this machine and a port such as 0.0.0.0:%3$d."
                         .formatted(setting, address, usualPort));
     }
 }

@@ -1,6 +1,4 @@
-/**
- * The settings of a bridge, to which the Spring properties and the command line options are mapped.
- */
+/** The settings of a bridge, to which the agent's options are mapped. */
 @NullMarked
 package io.gossipdiscovery.bridge.internal.config;
 

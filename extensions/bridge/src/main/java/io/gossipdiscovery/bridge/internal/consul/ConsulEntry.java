@@ -1,7 +1,6 @@
 package io.gossipdiscovery.bridge.internal.consul;
 
 import io.gossipdiscovery.bridge.internal.runtime.RemoteInstances;
-import io.gossipdiscovery.bridge.internal.runtime.ServiceAliases;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Selection;
@@ -34,7 +33,7 @@ record ConsulEntry(
      * excluded instances whose nodes are not dead. Instances of other sites are listed only while
      * they receive calls, because some clients ignore the "critical" health status.
      */
-    static List<ConsulEntry> list(String service, Selection selection, ServiceAliases tags) {
+    static List<ConsulEntry> list(String service, Selection selection, ServiceTags tags) {
         // Key the entries by Consul node and instance id, so that no id appears twice on a node.
         // After a restart, the catalog may list both the old and the new process under one id, and
         // Traefik would mix up their health checks.
@@ -52,7 +51,7 @@ record ConsulEntry(
     }
 
     private static ConsulEntry of(
-            String service, CatalogEntry it, ServiceAliases tags, @Nullable InstanceState leftOut) {
+            String service, CatalogEntry it, ServiceTags tags, @Nullable InstanceState leftOut) {
         return new ConsulEntry(
                 service,
                 RemoteInstances.shown(service, it.instance()),

@@ -5,7 +5,6 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.model.Instance;
 
 import java.nio.charset.StandardCharsets;
@@ -77,10 +76,7 @@ record ConsulJson(String datacenter) {
             json.addProperty("version", instance.version());
         }
         instance.metadata().entrySet().stream()
-                .filter(
-                        it ->
-                                !ConsulTags.isTag(it.getKey())
-                                        && !it.getKey().equals(MetadataKeys.EUREKA))
+                .filter(it -> !ConsulTags.isTag(it.getKey()))
                 .forEach(it -> json.addProperty(it.getKey(), it.getValue()));
         json.addProperty("secure", Boolean.toString(instance.secure())); // for Spring Cloud Consul
         return json;

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.bridge.internal.consul;
 
-import io.gossipdiscovery.bridge.internal.runtime.ServiceAliases;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.catalog.Site;
@@ -58,7 +57,7 @@ final class SnapshotCache {
 
     private final Router router = Router.create().inBackground();
     private final Router here = router.withoutFailover();
-    private final ServiceAliases tags = new ServiceAliases(ConsulTags::of);
+    private final ServiceTags tags = new ServiceTags();
     private final Map<String, IndexedSnapshot> lists = new HashMap<>();
 
     /**

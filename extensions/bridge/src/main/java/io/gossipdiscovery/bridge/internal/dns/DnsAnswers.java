@@ -1,7 +1,6 @@
 package io.gossipdiscovery.bridge.internal.dns;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.internal.registry.InstanceQuota;
 import io.gossipdiscovery.bridge.internal.runtime.BackgroundResolver;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
@@ -154,7 +153,7 @@ public final class DnsAnswers {
     }
 
     private List<InetAddress> resolve(Instance instance, long nowNanos) {
-        return hosts.get(instance.host(), () -> InstanceQuota.tenantOf(instance), nowNanos);
+        return hosts.get(instance.host(), instance.site().orElse(""), nowNanos);
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.bridge.internal.dns;
 
 import io.gossipdiscovery.bridge.internal.config.Api;
-import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.dns.DnsAnswers.Transport;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
@@ -127,7 +126,7 @@ public final class DnsServer {
             InetSocketAddress bound = ServerPorts.await(Api.DNS, address, udp);
             try {
                 return ServerPorts.listen(Api.DNS, bound, context.loop(), this::accept);
-            } catch (BridgeSettingException e) {
+            } catch (IllegalArgumentException e) {
                 udp.channel().close();
                 if (address.getPort() != 0 || attempt == MAX_ATTEMPTS) {
                     throw e;

@@ -3,9 +3,9 @@ package io.gossipdiscovery.bridge.internal.dns;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.consul.ConsulTags;
+import io.gossipdiscovery.bridge.internal.consul.ServiceTags;
 import io.gossipdiscovery.bridge.internal.runtime.Datacenters;
 import io.gossipdiscovery.bridge.internal.runtime.RemoteInstances;
-import io.gossipdiscovery.bridge.internal.runtime.ServiceAliases;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.catalog.Router;
@@ -40,7 +40,7 @@ final class DnsZone {
 
     private final GossipDiscovery node;
     private final Datacenters datacenters;
-    private final ServiceAliases tags = new ServiceAliases(ConsulTags::of);
+    private final ServiceTags tags = new ServiceTags();
     private final Router here = Router.create().withoutFailover();
 
     DnsZone(GossipDiscovery node, BridgeConfig config) {

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.bridge.internal.http;
 
-import io.gossipdiscovery.bridge.internal.access.Tenant;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
 import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
@@ -97,8 +96,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     private @Nullable Future<Response> answer;
 
     /**
-     * The {@link Tenant#name} of the client that sent the latest request, or null while the client
-     * is not authenticated.
+     * The {@linkplain AccessCheck#admit tenant} that sent the latest request, or null while the
+     * client is not authenticated.
      */
     private @Nullable String tenant;
 
@@ -263,9 +262,6 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
             // arrive.
             state = State.CLOSING;
 
-            if (request != null) {
-                handler.refused(request, refusal);
-            }
             send(refusal.response(), false);
         }
     }
@@ -297,32 +293,20 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
             // The request is complete, so cancel its read timeout. The handler decides how long the
             // response may take.
             cancelTimeout();
-            if (accessCheck.mustDelay(complete, System.nanoTime())) {
-                timeout =
-                        channel.eventLoop()
-                                .schedule(
-                                        () -> answer(complete, bytes),
-                                        AccessCheck.GUESS_DELAY.toMillis(),
-                                        TimeUnit.MILLISECONDS);
-                counters.add(Count.HTTP_THROTTLED);
-                attributeTo(null);
-            } else {
-                answer(complete, bytes);
-            }
+            answer(complete, bytes);
         }
     }
 
     private void answer(Request complete, byte[] bytes) {
         boolean isKept = HttpUtil.isKeepAlive(complete.head());
         try {
-            Tenant client = accessCheck.admit(complete, System.nanoTime());
-            if (client != Tenant.STRANGER) {
-                attributeTo(client.name());
+            String client = accessCheck.admit(complete);
+            if (client != null) {
+                attributeTo(client);
             }
-            enqueue(() -> handle(complete.with(bytes, client, this::enqueue), isKept));
+            enqueue(() -> handle(complete.with(bytes, this::enqueue), isKept));
         } catch (HttpStatusException refusal) {
             attributeTo(null);
-            handler.refused(complete, refusal);
             enqueue(() -> send(refusal.response(), isKept));
         }
     }

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.bridge.internal.http;
 
-import io.gossipdiscovery.bridge.internal.access.Tenant;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -23,7 +22,6 @@ import java.util.regex.Pattern;
  *
  * @param path the decoded segments of the path, without empty ones
  * @param query the decoded parameters. Never log them, because they may contain a token
- * @param tenant the client's identity and permissions
  * @param executor runs further work for this request on the event loop. That work counts towards
  *     the client's share of the server's processing time
  * @param connection the channel on which the request arrived
@@ -33,15 +31,13 @@ public record Request(
         List<String> path,
         Map<String, List<String>> query,
         byte[] body,
-        Tenant tenant,
         Executor executor,
         Channel connection) {
 
     private static final AttributeKey<String> IDENTIFIED =
             AttributeKey.valueOf(Request.class, "tenant");
 
-    private static final Pattern HEALTH_PATH =
-            Pattern.compile("(actuator/)?health(/liveness|/readiness)?");
+    private static final Pattern HEALTH_PATH = Pattern.compile("health(/liveness|/readiness)?");
 
     /** Maximum number of segments in a path. A request with more is refused. */
     private static final int MAX_SEGMENTS = 32;
@@ -50,7 +46,7 @@ public record Request(
     private static final int MAX_PARAMETERS = 128;
 
     /**
-     * Parses the URL of a request. The result has an empty body and is not authenticated yet.
+     * Parses the URL of a request. The result has an empty body .
      *
      * @throws HttpStatusException if the URL is malformed or has too many parts
      */
@@ -76,20 +72,14 @@ public record Request(
                         400, "The path has more than " + MAX_SEGMENTS + " segments.");
             }
             return new Request(
-                    head,
-                    path,
-                    uri.parameters(),
-                    new byte[0],
-                    Tenant.STRANGER,
-                    Runnable::run,
-                    connection);
+                    head, path, uri.parameters(), new byte[0], Runnable::run, connection);
         } catch (IllegalArgumentException e) {
             throw new HttpStatusException(400, "The URL has a % without two hexadecimal digits.");
         }
     }
 
-    public Request with(byte[] body, Tenant tenant, Executor executor) {
-        return new Request(head, path, query, body, tenant, executor, connection);
+    public Request with(byte[] body, Executor executor) {
+        return new Request(head, path, query, body, executor, connection);
     }
 
     /** Returns the IP address of a connection's client. */
@@ -112,8 +102,7 @@ public record Request(
     }
 
     /**
-     * Returns whether this is a request with which load balancers and Kubernetes check a Eureka
-     * server.
+     * Returns whether this is a request with which load balancers and Kubernetes check the agent.
      */
     public boolean isHealthCheck() {
         return HEALTH_PATH.matcher(String.join("/", path)).matches();

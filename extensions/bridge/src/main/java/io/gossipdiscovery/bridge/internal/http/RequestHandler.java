@@ -12,10 +12,4 @@ public interface RequestHandler {
      * @throws HttpStatusException to answer with an error
      */
     CompletableFuture<Response> handle(Request request);
-
-    /**
-     * Called when the server has refused a request, for example because of a wrong token or an
-     * oversized body.
-     */
-    default void refused(Request request, HttpStatusException refusal) {}
 }

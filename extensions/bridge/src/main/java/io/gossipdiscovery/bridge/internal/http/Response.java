@@ -6,9 +6,6 @@ import java.util.Map;
 
 /** An HTTP response. It can be shared between requests as long as the body is not modified. */
 public record Response(int status, Map<String, String> headers, byte[] body) {
-    public static Response empty(int status) {
-        return new Response(status, Map.of(), new byte[0]);
-    }
 
     public static Response text(int status, String sentence) {
         byte[] body = (sentence + "\n").getBytes(StandardCharsets.UTF_8);

@@ -47,9 +47,4 @@ public record PrometheusApi(RunningNode node, BooleanSupplier isReady, RequestHa
                                                 node.diagnostics()
                                                         .monitoredInstances(Instant.now())))));
     }
-
-    @Override
-    public void refused(Request request, HttpStatusException refusal) {
-        others.refused(request, refusal);
-    }
 }

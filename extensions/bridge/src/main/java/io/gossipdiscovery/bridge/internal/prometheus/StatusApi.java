@@ -3,14 +3,10 @@ package io.gossipdiscovery.bridge.internal.prometheus;
 import com.google.gson.JsonObject;
 
 import io.gossipdiscovery.bridge.internal.config.Api;
-import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.Response;
-import io.gossipdiscovery.bridge.internal.registry.ClusterRegistrations;
-import io.gossipdiscovery.bridge.internal.registry.InstanceQuota;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
-import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.internal.node.RunningNode;
@@ -52,24 +48,15 @@ public record StatusApi(
         return others.handle(request);
     }
 
-    /**
-     * Answers a health check, which needs no token. A starting bridge reports itself healthy even
-     * before it knows all Eureka clients. It learns of them from their heartbeats, which a load
-     * balancer would not forward to an unhealthy bridge.
-     */
+    /** Answers a health check, which needs no token. */
     private Response health(boolean isLiveness) {
         Diagnostics diagnostics = context.node().diagnostics();
-        boolean canServe =
-                context.config().ports().containsKey(Api.EUREKA)
-                        ? !diagnostics.joinStatus().isJoining()
-                        : isReady.getAsBoolean();
         boolean isUp =
                 context.node().isRunning()
                         && diagnostics.failure().isEmpty()
-                        && (isLiveness || canServe);
+                        && (isLiveness || isReady.getAsBoolean());
         JsonObject json = new JsonObject();
         json.addProperty("status", isUp ? "UP" : "DOWN");
-        json.addProperty("listsServices", isReady.getAsBoolean());
         json.addProperty("access", isUnprotected() ? "unprotected" : "protected");
         Response answer = Response.json(json.toString());
         return isUp ? answer : new Response(503, answer.headers(), answer.body());
@@ -92,10 +79,6 @@ public record StatusApi(
                 .forEach((name, count) -> out.add("bridge_" + name + "_total", count));
         linkCounters.get().forEach((name, count) -> out.add("links_" + name + "_total", count));
         out.add("bridge_ready", isReady.getAsBoolean() ? 1 : 0);
-        out.add("bridge_capacity", InstanceQuota.TOTAL);
-        new InstanceQuota()
-                .usage(ClusterRegistrations.withClients(ClusterNode.of(node)))
-                .forEach((tenant, used) -> out.add("bridge_capacity_used", used, "tenant", tenant));
         out.add("encryption", isUnprotected() ? 1 : 0, "status", "unprotected");
         out.add("isolated", node.diagnostics().isIsolated() ? 1 : 0);
         for (ProblemKind kind : ProblemKind.values()) {
@@ -122,10 +105,5 @@ public record StatusApi(
 
     private static String label(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
-    }
-
-    @Override
-    public void refused(Request request, HttpStatusException refusal) {
-        others.refused(request, refusal);
     }
 }

@@ -13,16 +13,6 @@ import java.util.concurrent.atomic.AtomicLongArray;
 public final class BridgeCounters {
     /** The events that are counted. */
     public enum Count {
-        /** Leases that expired because this bridge received no heartbeats. */
-        EUREKA_EXPIRED,
-        /** Instances that were refused because a quota or the node's capacity was used up. */
-        EUREKA_FULL,
-        /** Registrations that were refused for any reason. */
-        EUREKA_REFUSED,
-        /**
-         * Registrations in which an IP address or a URL was replaced, because it was not allowed.
-         */
-        EUREKA_REWRITTEN,
         /** Requests that got an answer. */
         HTTP_REQUESTS,
         /** Requests that were malformed or not supported. */
@@ -32,8 +22,6 @@ public final class BridgeCounters {
          * sent them through a browser.
          */
         HTTP_DENIED,
-        /** Requests that were delayed, because their address had sent too many wrong tokens. */
-        HTTP_THROTTLED,
         /** HTTP connections that were closed because of a resource limit or a timeout. */
         HTTP_DROPPED,
         /** Requests that failed because of a fault in the bridge. */

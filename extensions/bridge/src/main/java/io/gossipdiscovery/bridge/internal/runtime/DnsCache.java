@@ -10,9 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Remembers the addresses of host names, so that an event loop never waits for DNS. A failed lookup
@@ -31,14 +29,13 @@ public final class DnsCache {
         /**
          * Starts a lookup.
          *
-         * @param tenant the client or site that named the host, and that waits if the lookup hangs
+         * @param tenant the site that named the host, and that waits if the lookup hangs
          * @param listener gets the addresses on any thread, or an empty list if the lookup fails
          */
         void lookUp(String tenant, String host, Consumer<List<InetAddress>> listener);
     }
 
     private final Map<String, Name> names = new LruMap<>(MAX_NAMES);
-    private final AtomicLong version = new AtomicLong();
     private final Resolver resolver;
     private final long refreshNanos;
 
@@ -55,9 +52,6 @@ public final class DnsCache {
                 int place = addresses.isEmpty() ? -1 : next.indexOf(addresses.get(0));
                 Collections.swap(next, 0, Math.max(place, 0));
                 addresses = List.copyOf(next);
-                if (place < 0) {
-                    version.incrementAndGet();
-                }
             }
             isAsking = false;
         }
@@ -77,9 +71,9 @@ public final class DnsCache {
      * Returns the known addresses of a host name or IP address, and starts a lookup if one is due.
      * The first address stays first for as long as the name has it, even if DNS rotates them.
      *
-     * @param tenant is asked only when a lookup starts, see {@link Resolver#lookUp}
+     * @param tenant see {@link Resolver#lookUp}
      */
-    public List<InetAddress> get(String host, Supplier<String> tenant, long nowNanos) {
+    public List<InetAddress> get(String host, String tenant, long nowNanos) {
         InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host);
         if (literal != null) {
             return List.of(literal);
@@ -89,7 +83,7 @@ public final class DnsCache {
         if (isNew || !name.isAsking && nowNanos - name.askedNanos >= refreshNanos) {
             name.isAsking = true;
             name.askedNanos = nowNanos;
-            resolver.lookUp(tenant.get(), host, name::found);
+            resolver.lookUp(tenant, host, name::found);
         }
         return name.addresses;
     }
@@ -103,11 +97,6 @@ public final class DnsCache {
     public boolean hasFailed(String host) {
         Name name = names.get(host);
         return name != null && name.hasFailed;
-    }
-
-    /** Returns a counter that increases whenever the first address of a name changes. */
-    public long version() {
-        return version.get();
     }
 
     /** Forgets all other names, so that one which returns does not get its former addresses. */

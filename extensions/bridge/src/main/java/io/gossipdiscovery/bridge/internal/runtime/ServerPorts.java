@@ -1,7 +1,6 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
 import io.gossipdiscovery.bridge.internal.config.Api;
-import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -91,7 +90,7 @@ public final class ServerPorts {
     /**
      * Waits until the server socket of a bridge API is bound, and returns its address.
      *
-     * @throws BridgeSettingException if the socket cannot be bound
+     * @throws IllegalArgumentException if the socket cannot be bound
      */
     public static InetSocketAddress await(Api api, InetSocketAddress address, ChannelFuture bind) {
         return await("The bridge", api.toString(), address, bind);
@@ -106,8 +105,8 @@ public final class ServerPorts {
     public static InetSocketAddress await(
             String server, String setting, InetSocketAddress address, ChannelFuture bind) {
         if (!bind.awaitUninterruptibly().isSuccess()) {
-            throw new BridgeSettingException(
-                    "%s cannot listen at %s: %s. Set {%s} to a free port of this machine."
+            throw new IllegalArgumentException(
+                    "%s cannot listen at %s: %s. Set --%s to a free port of this machine."
                             .formatted(server, text(address), bind.cause().getMessage(), setting));
         }
         int port = ((InetSocketAddress) bind.channel().localAddress()).getPort();

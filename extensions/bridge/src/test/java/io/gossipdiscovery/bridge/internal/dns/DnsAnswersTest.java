@@ -3,8 +3,8 @@ package io.gossipdiscovery.bridge.internal.dns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.bridge.internal.dns.DnsAnswers.Transport;
-import io.gossipdiscovery.bridge.internal.registry.Nodes;
 import io.gossipdiscovery.bridge.internal.runtime.BackgroundResolver;
+import io.gossipdiscovery.bridge.internal.runtime.Nodes;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;

@@ -31,8 +31,8 @@ import java.util.concurrent.TimeUnit;
 /** The HTTP server on channels in memory, whose clock the test moves. */
 class HttpConnectionTest {
     private static final String GET = "GET /a HTTP/1.1\r\nHost: localhost\r\n\r\n";
-    private static final String READER = "reader-0123456789";
-    private static final String WRITER = "writer-0123456789";
+    private static final String TOKEN = "reader-0123456789";
+    private static final String OTHER_TOKEN = "writer-0123456789";
 
     private final BridgeCounters counters = new BridgeCounters();
     private final List<Request> handled = new ArrayList<>();
@@ -94,38 +94,32 @@ class HttpConnectionTest {
     void anOpenPortAcceptsAnyHostButNoWebPage() {
         gate = AccessCheck.OPEN;
 
-        assertThat(send(connect(), "GET /a HTTP/1.1\r\nHost: eureka\r\n\r\n"))
+        assertThat(send(connect(), "GET /a HTTP/1.1\r\nHost: bridge\r\n\r\n"))
                 .startsWith("HTTP/1.1 200");
-        assertThat(send(connect(), "POST /a HTTP/1.1\r\nOrigin: http://eureka\r\n\r\n"))
+        assertThat(send(connect(), "POST /a HTTP/1.1\r\nOrigin: http://bridge\r\n\r\n"))
                 .startsWith("HTTP/1.1 403");
     }
 
     @Test
-    void aTokenArrivesInAnyOfFourWaysAndHasOnlyItsRights(@TempDir Path folder) throws IOException {
-        Path file =
-                Files.writeString(
-                        folder.resolve("tokens"),
-                        READER + " read\n" + WRITER + " register orders, stock-*");
+    void aTokenArrivesInAnyOfFourWays(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("tokens"), TOKEN + "\n" + OTHER_TOKEN);
         gate = AccessCheck.of(new Tokens(file));
         String basic =
-                Base64.getEncoder().encodeToString(("anybody:" + WRITER).getBytes(ISO_8859_1));
+                Base64.getEncoder().encodeToString(("anybody:" + OTHER_TOKEN).getBytes(ISO_8859_1));
         EmbeddedChannel client = connect();
 
         for (String wrong :
-                List.of("X: y", "Authorization: Basic !", "Authorization: Bearer x" + READER)) {
+                List.of("X: y", "Authorization: Basic !", "Authorization: Bearer x" + TOKEN)) {
             assertThat(send(client, "GET /a HTTP/1.1\r\n" + wrong + "\r\n\r\n"))
                     .startsWith("HTTP/1.1 401")
                     .contains("WWW-Authenticate: Basic");
         }
-        send(client, "GET /a?token=" + READER + " HTTP/1.1\r\n\r\n");
-        send(client, "GET /a HTTP/1.1\r\nX-Consul-Token: " + READER + "\r\n\r\n");
-        send(client, "GET /a HTTP/1.1\r\nAuthorization: Bearer " + WRITER + "\r\n\r\n");
+        send(client, "GET /a?token=" + TOKEN + " HTTP/1.1\r\n\r\n");
+        send(client, "GET /a HTTP/1.1\r\nX-Consul-Token: " + TOKEN + "\r\n\r\n");
+        send(client, "GET /a HTTP/1.1\r\nAuthorization: Bearer " + OTHER_TOKEN + "\r\n\r\n");
         send(client, "GET /a HTTP/1.1\r\nAuthorization: Basic " + basic + "\r\n\r\n");
 
-        assertThat(handled)
-                .extracting(it -> it.tenant().mayRegister().matches("STOCK-eu"))
-                .containsExactly(false, false, true, true);
-        assertThat(handled).noneMatch(it -> it.tenant().mayRegister().matches("orders2"));
+        assertThat(handled).hasSize(4);
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonParser;
 
 import io.gossipdiscovery.bridge.internal.http.Response;
-import io.gossipdiscovery.bridge.internal.registry.Nodes;
+import io.gossipdiscovery.bridge.internal.runtime.Nodes;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.MonitoredInstance;
@@ -30,7 +30,7 @@ class PrometheusApiTest {
                 new PrometheusApi(
                         bridge.node,
                         bridge.isReady::get,
-                        any -> CompletableFuture.completedFuture(Response.empty(204))));
+                        any -> CompletableFuture.completedFuture(Response.text(204, ""))));
     }
 
     @AfterEach

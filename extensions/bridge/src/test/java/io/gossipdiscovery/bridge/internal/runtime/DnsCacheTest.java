@@ -57,18 +57,16 @@ class DnsCacheTest {
     }
 
     @Test
-    void theFirstAddressAndTheVersionStayWhileDnsRotatesTheAddresses() {
+    void theFirstAddressStaysWhileDnsRotatesTheAddresses() {
         get("db", 0);
         answer("10.0.0.2", "10.0.0.3");
-        long version = cache.version();
 
         get("db", 5);
         answer("10.0.0.3", "10.0.0.2");
         assertThat(get("db", 10)).containsExactly("10.0.0.2", "10.0.0.3");
-        assertThat(cache.version()).isEqualTo(version);
 
         answer("10.0.0.3");
-        assertThat(cache.version()).isGreaterThan(version);
+        assertThat(get("db", 11)).containsExactly("10.0.0.3");
     }
 
     @Test
@@ -82,7 +80,7 @@ class DnsCacheTest {
     }
 
     private List<String> get(String host, int second) {
-        return cache.get(host, () -> "tenant", TimeUnit.SECONDS.toNanos(second)).stream()
+        return cache.get(host, "tenant", TimeUnit.SECONDS.toNanos(second)).stream()
                 .map(InetAddress::getHostAddress)
                 .toList();
     }

@@ -21,7 +21,7 @@ import java.util.List;
         name = "members",
         description = {
             "Lists all nodes, also those that died in the last hour.",
-            "The answer is no if a node announces a problem, such as a full or open bridge."
+            "The answer is no if a node announces a problem, such as an open bridge."
         })
 final class MembersCommand extends ClusterCommand {
     @Override

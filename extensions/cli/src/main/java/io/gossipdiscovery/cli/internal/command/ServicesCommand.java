@@ -31,7 +31,7 @@ import java.util.SortedSet;
         description = {
             "Lists services and their instances, and says what is wrong in the cluster.",
             "The answer is no if a service that existed in the last hour is down,",
-            "if calls to one fail, or if a bridge is full or keeps instances that may have ended.",
+            "or if calls to one fail.",
             "With a name, the answer is yes if callers can use at least one instance,",
             "and no calls to it or from it fail.",
             "Failover to another site does not count. Lanes are listed, but never change the answer."
@@ -42,12 +42,7 @@ final class ServicesCommand extends ClusterCommand {
 
     /** The kinds of problems that make the answer no, even if no call fails. */
     static final Set<ProblemKind> PROBLEMS =
-            Set.of(
-                    ProblemKind.NO_INSTANCE,
-                    ProblemKind.FAILOVER,
-                    ProblemKind.LAST_RESORT,
-                    ProblemKind.BRIDGE_SELF_PRESERVATION,
-                    ProblemKind.BRIDGE_FULL);
+            Set.of(ProblemKind.NO_INSTANCE, ProblemKind.FAILOVER, ProblemKind.LAST_RESORT);
 
     @Parameters(arity = "0..1", paramLabel = "SERVICE", description = "List only this one")
     private String service = "";

@@ -1,11 +1,7 @@
 package io.gossipdiscovery.cli.internal.node;
 
 import io.gossipdiscovery.bridge.internal.Bridge;
-import io.gossipdiscovery.bridge.internal.RunningBridge;
-import io.gossipdiscovery.bridge.internal.TextSettings;
-import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
-import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.cli.internal.FatalErrors;
 import io.gossipdiscovery.cli.internal.Log;
 import io.gossipdiscovery.internal.node.RunningNode;
@@ -36,12 +32,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * The {@code agent} command, which runs a node until a signal stops the process. The node can also
- * serve registry APIs such as Eureka's, and link this site to other sites.
+ * register other programs, run a bridge, and link this site to other sites.
  */
 @Command(
         name = "agent",
@@ -55,8 +50,6 @@ import java.util.stream.Stream;
             "3:a fatal error, such as a full heap"
         })
 public final class AgentCommand implements Callable<Integer> {
-    private static final String COPY_FROM_VARIABLE = "GOSSIP_DISCOVERY_BRIDGE_COPYFROM";
-    private static final String PORT = "[HOST:]PORT";
 
     /**
      * Maximum time to wait until all nodes know that a service drains or is deregistered. After
@@ -81,83 +74,7 @@ public final class AgentCommand implements Callable<Integer> {
                     "On SIGTERM, time for the last calls to this machine's services. Default: 1")
     private double drainSeconds = 1;
 
-    // The following options are looked up by name in setting().
-
-    @Option(
-            names = "--eureka",
-            paramLabel = PORT,
-            description = "Serve Eureka's API, usually at 8761")
-    private String eureka = "";
-
-    @Option(
-            names = "--consul",
-            paramLabel = PORT,
-            description = "Serve Consul's API for reading, usually at 8500")
-    private String consul = "";
-
-    @Option(names = "--dns", paramLabel = PORT, description = "Serve DNS, usually at 8600")
-    private String dns = "";
-
-    @Option(
-            names = "--prometheus",
-            paramLabel = PORT,
-            description = "Serve only targets for Prometheus, and the agent's metrics and health")
-    private String prometheus = "";
-
-    @Option(
-            names = "--token-file",
-            paramLabel = "FILE",
-            description = "Ask HTTP clients for a token of this file")
-    private String tokenFile = "";
-
-    @Option(
-            names = "--open",
-            paramLabel = "API",
-            split = ",",
-            description =
-                    "Let everybody use this port without a token: eureka, consul, dns or prometheus")
-    private List<String> open = List.of();
-
-    @Option(
-            names = "--tls-certificate",
-            paramLabel = "FILE",
-            description = "Serve HTTPS with these certificates (PEM)")
-    private String tlsCertificate = "";
-
-    @Option(
-            names = "--tls-key",
-            paramLabel = "FILE",
-            description = "Their private key (PEM, PKCS #8)")
-    private String tlsKey = "";
-
-    @Option(
-            names = "--copy-from",
-            paramLabel = "URL",
-            split = ",",
-            description =
-                    "Copy this Eureka server while it answers. If the URL has a password, set "
-                            + COPY_FROM_VARIABLE
-                            + " instead")
-    private List<String> copyFrom = List.of();
-
-    @Option(
-            names = "--no-probe",
-            paramLabel = "SERVICE",
-            split = ",",
-            description = "Do not connect to this service to see whether it runs. * is any text")
-    private List<String> noProbe = List.of();
-
-    @Option(
-            names = "--datacenter",
-            paramLabel = "NAME",
-            description = "Name in Consul's API and DNS. Default: the site, or dc1")
-    private String datacenter = "";
-
-    @Option(
-            names = "--domain",
-            paramLabel = "NAME",
-            description = "End of the names in DNS. Default: consul")
-    private String domain = "";
+    @Mixin private BridgeOptions bridgeOptions = new BridgeOptions();
 
     @Mixin private SiteOptions siteOptions = new SiteOptions();
     @Mixin private NodeOptions nodeOptions = new NodeOptions();
@@ -169,8 +86,8 @@ public final class AgentCommand implements Callable<Integer> {
             if (!(drainSeconds >= 0)) {
                 throw new IllegalArgumentException("--drain is negative. Write 0 or more seconds.");
             }
-            BridgeConfig config = bridgeConfig();
-            Optional<SiteSettings> sites = ofLinks(siteOptions::config);
+            BridgeConfig config = bridgeOptions.config();
+            Optional<SiteSettings> sites = siteOptions.config();
             RunningNode node = nodeOptions.start(shared);
             try {
                 warnIfOnlyGossipIsLocal(node, config, sites);
@@ -179,8 +96,6 @@ public final class AgentCommand implements Callable<Integer> {
                 NodeOptions.leave(node);
             }
             return 0;
-        } catch (BridgeSettingException e) {
-            throw new ParameterException(spec.commandLine(), e.getMessage(name -> "--" + name));
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()));
         }
@@ -204,41 +119,6 @@ public final class AgentCommand implements Callable<Integer> {
                                                 it.getPort()));
     }
 
-    /**
-     * Runs a step that configures the site links. In its error messages, setting names are replaced
-     * by the corresponding command line options.
-     */
-    private static <T> T ofLinks(Supplier<T> step) {
-        try {
-            return step.get();
-        } catch (BridgeSettingException e) {
-            throw new IllegalArgumentException(e.getMessage(SiteOptions::option), e);
-        }
-    }
-
-    private BridgeConfig bridgeConfig() {
-        TextSettings settings = new TextSettings(this::setting);
-        for (String name : TextSettings.NAMES) {
-            if (!settings.hasPort() && !name.equals("no-probe") && !setting(name).isBlank()) {
-                throw new BridgeSettingException(
-                        "{"
-                                + name
-                                + "} has no effect without a port. Add {eureka}, {consul}, {dns} or {prometheus}.");
-            }
-        }
-        return settings.toConfig();
-    }
-
-    private String setting(String name) {
-        if (name.equals("copy-from") && copyFrom.isEmpty()) {
-            return shared.environment().getOrDefault(COPY_FROM_VARIABLE, "");
-        }
-        Object value = spec.findOption("--" + name).getValue();
-        return value instanceof List<?> list
-                ? String.join(",", list.stream().map(String::valueOf).toList())
-                : value.toString();
-    }
-
     private void serve(RunningNode node, BridgeConfig config, Optional<SiteSettings> sites)
             throws InterruptedException {
         List<FixedAddressService> fixed =
@@ -252,13 +132,12 @@ public final class AgentCommand implements Callable<Integer> {
         Bridge bridge = null;
         LinkNode links = null;
         try {
-            startProbes(node, fixed, new ServicePatterns(config.noProbe()), probes);
-            links = sites.map(it -> ofLinks(() -> LinkNode.start(node, it))).orElse(null);
+            startProbes(node, fixed, probes);
+            links = sites.map(it -> LinkNode.start(node, it)).orElse(null);
             bridge =
                     config.ports().isEmpty()
                             ? null
-                            : RunningBridge.start(
-                                    node, config, links == null ? Map::of : links::counters);
+                            : Bridge.start(node, config, links == null ? Map::of : links::counters);
             FatalErrors.endProcess();
             HeapShrinker.keep();
             signals.acquire();
@@ -309,14 +188,8 @@ public final class AgentCommand implements Callable<Integer> {
      * results, so that the bridge does not initially report these services as unknown.
      */
     private static void startProbes(
-            RunningNode node,
-            List<FixedAddressService> fixed,
-            ServicePatterns notProbed,
-            ScheduledExecutorService probes)
+            RunningNode node, List<FixedAddressService> fixed, ScheduledExecutorService probes)
             throws InterruptedException {
-        fixed.stream()
-                .filter(it -> notProbed.matches(it.instance().service()))
-                .forEach(FixedAddressService::forbidProbes);
         Set<FixedAddressService> unchecked = ConcurrentHashMap.newKeySet();
         unchecked.addAll(fixed);
         CountDownLatch listed = new CountDownLatch(1);
@@ -348,7 +221,7 @@ public final class AgentCommand implements Callable<Integer> {
             } else {
                 service.update(TcpProbe.Result.ACCEPTED);
             }
-        } catch (IllegalArgumentException e) { // Eureka clients have used up the node's capacity.
+        } catch (IllegalArgumentException e) { // Imports have used up the node's capacity.
             LoggerFactory.getLogger(AgentCommand.class)
                     .warn(
                             "This agent cannot list {}, and tries again: {}",

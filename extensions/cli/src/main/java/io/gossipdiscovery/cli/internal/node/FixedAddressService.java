@@ -77,6 +77,12 @@ final class FixedAddressService {
                             + option
                             + ", or run an agent on that host.");
         }
+        if (!options.isProbed && options.healthPath != null) {
+            throw new IllegalArgumentException(
+                    "--no-probe forbids the --health check of --service "
+                            + option
+                            + ". Remove one of them.");
+        }
         health = options.healthPath == null ? null : new HttpHealthCheck(options.healthPath);
         String host = given != null ? given : node.self().address().host();
         int port = Integer.parseInt(parts.group(4));
@@ -90,6 +96,9 @@ final class FixedAddressService {
                                 ? node.diagnostics().config().labels()
                                 : Map.of());
         metadata.putAll(options.metadata());
+        if (!options.isProbed) {
+            metadata.put(Instance.PROBE, "false");
+        }
         Instance bare = Instance.of(parts.group(1), id, host, port);
         try {
             instance = bare.withMetadata(metadata);
@@ -97,21 +106,6 @@ final class FixedAddressService {
             throw new IllegalArgumentException(
                     "Change --tag or --metadata of --service " + option + ": " + e.getMessage(), e);
         }
-    }
-
-    /**
-     * Tells all nodes that they must not connect to the service in order to check it.
-     *
-     * @throws IllegalArgumentException if the service has a health check
-     */
-    synchronized void forbidProbes() {
-        if (health != null) {
-            throw new IllegalArgumentException(
-                    "--no-probe forbids the --health check of "
-                            + instance.service()
-                            + ". Remove one of them.");
-        }
-        instance = instance.withMetadata(Instance.PROBE, "false");
     }
 
     Instance instance() {

@@ -24,6 +24,7 @@ final class ServiceOptions {
         final List<String> tags = new ArrayList<>();
         final List<String> entries = new ArrayList<>();
         @Nullable String healthPath;
+        boolean isProbed = true;
 
         Service(String address) {
             this.address = address;
@@ -58,8 +59,7 @@ final class ServiceOptions {
             names = "--service",
             paramLabel = "NAME=[HOST:]PORT",
             description =
-                    "List this service while its port accepts connections. Its options follow. Repeatable."
-                            + " MariaDB blocks a host that keeps checking its port, so add --no-probe for it")
+                    "List this service while its port accepts connections. Its options follow. Repeatable.")
     void service(List<String> all) {
         if (all.size() > services.size()) {
             services.add(new Service(all.get(all.size() - 1)));
@@ -72,6 +72,14 @@ final class ServiceOptions {
             description = "HTTP path that must answer 2xx for the service to get calls")
     void health(List<String> all) {
         add("--health", all, (service, path) -> service.healthPath = path);
+    }
+
+    @Option(
+            names = "--no-probe",
+            description =
+                    "List the service without ever connecting to it. MariaDB blocks a host that keeps checking its port")
+    void noProbe(List<Boolean> all) {
+        add("--no-probe", all, (service, isSet) -> service.isProbed = !isSet);
     }
 
     @Option(
@@ -90,7 +98,7 @@ final class ServiceOptions {
         add("--metadata", all, (service, entry) -> service.entries.add(entry));
     }
 
-    private void add(String option, List<String> all, BiConsumer<Service, String> setter) {
+    private <T> void add(String option, List<T> all, BiConsumer<Service, T> setter) {
         if (!all.isEmpty() && services.isEmpty()) {
             misplaced = option;
         } else if (!all.isEmpty()) {

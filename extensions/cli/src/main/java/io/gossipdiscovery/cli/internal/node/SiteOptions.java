@@ -1,6 +1,5 @@
 package io.gossipdiscovery.cli.internal.node;
 
-import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.sites.internal.link.SiteSettings;
 
 import picocli.CommandLine.Option;
@@ -92,7 +91,7 @@ final class SiteOptions {
             paramLabel = "URLS",
             description = "Where that site's link nodes listen")
     void url(List<String> all) {
-        add("url", all);
+        add("--url", "url", all);
     }
 
     @Option(
@@ -100,12 +99,12 @@ final class SiteOptions {
             paramLabel = "FILE",
             description = "Keys of this pair of sites")
     void keyFile(List<String> all) {
-        add("key-file", all);
+        add("--link-key-file", "key-file", all);
     }
 
     @Option(names = "--export", paramLabel = "SERVICES", description = "Let that site import these")
     void export(List<String> all) {
-        add("export", all);
+        add("--export", "export", all);
     }
 
     @Option(
@@ -113,7 +112,7 @@ final class SiteOptions {
             paramLabel = "SERVICES",
             description = "List these as SERVICE--SITE")
     void imports(List<String> all) {
-        add("import", all);
+        add("--import", "import", all);
     }
 
     @Option(
@@ -121,12 +120,12 @@ final class SiteOptions {
             paramLabel = "SERVICES",
             description = "Call these in that site if this one has none that work")
     void failover(List<String> all) {
-        add("failover", all);
+        add("--failover", "failover", all);
     }
 
-    private void add(String setting, List<String> all) {
+    private void add(String option, String setting, List<String> all) {
         if (!all.isEmpty() && links.isEmpty()) {
-            misplaced = setting;
+            misplaced = option;
         } else if (!all.isEmpty()) {
             links.get(links.size() - 1)
                     .merge(setting, all.get(all.size() - 1), (a, b) -> a + "," + b);
@@ -136,27 +135,15 @@ final class SiteOptions {
     /**
      * Returns the site settings, or empty if no site option is given.
      *
-     * @throws BridgeSettingException if an option is invalid
+     * @throws IllegalArgumentException if an option is invalid
      */
     Optional<SiteSettings> config() {
         if (!misplaced.isEmpty()) {
-            throw new BridgeSettingException(
-                    "{" + misplaced + "} belongs to a link. Write {site} and a name before it.");
+            throw new IllegalArgumentException(
+                    misplaced + " belongs to a link. Write --link and a name before it.");
         }
-        return SiteSettings.isSet(site, links)
-                ? Optional.of(SiteSettings.parse(site, links))
-                : Optional.empty();
-    }
-
-    /** Returns the command line option that corresponds to a site or link setting. */
-    static String option(String setting) {
-        return switch (setting) {
-            case "name" -> "--site";
-            case "listen", "address", "weight-file", "tls-certificate", "tls-key", "tls-trust" ->
-                    "--site-" + setting;
-            case "site" -> "--link";
-            case "key-file" -> "--link-key-file";
-            default -> "--" + setting;
-        };
+        return links.isEmpty() && site.values().stream().allMatch(String::isBlank)
+                ? Optional.empty()
+                : Optional.of(SiteSettings.parse(site, links));
     }
 }

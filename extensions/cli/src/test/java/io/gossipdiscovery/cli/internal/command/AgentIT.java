@@ -93,7 +93,7 @@ class AgentIT {
 
     @Test
     void anAgentListsItsServicesAndLeavesThoseOfOtherMachinesBehind() throws Exception {
-        start("agent --consul 0 --dns 0 --zone a --service db=127.0.0.1:5432 --no-probe d*");
+        start("agent --consul 0 --dns 0 --zone a --service db=127.0.0.1:5432 --no-probe");
         await(() -> caller.select("db").instances().size() == 1);
 
         signal("TERM");
@@ -111,7 +111,7 @@ class AgentIT {
     void anAgentLinksItsSiteToAnother() throws Exception {
         Path key = Files.writeString(folder.resolve("key"), "B".repeat(42) + "A=");
         start(
-                "agent --service db=5432 --no-probe db --site eu --site-listen "
+                "agent --service db=5432 --no-probe --site eu --site-listen "
                         + port
                         + " --link us --export db",
                 "--link-key-file",

@@ -9,8 +9,6 @@ import io.gossipdiscovery.model.ProblemKind;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,23 +24,19 @@ class ExitCodesTest {
         cluster.close();
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "BRIDGE_FULL, is full, 1",
-        "BRIDGE_SELF_PRESERVATION, keeps instances, 1",
-        "BRIDGE_OPEN, is open, 0"
-    })
-    void aProblemOfABridge(ProblemKind kind, String words, int codeOfServices) {
+    @Test
+    void anOpenBridgeIsAProblemOfAMemberButNotOfAService() {
+        ProblemKind kind = ProblemKind.BRIDGE_OPEN;
         GossipDiscovery bridge = cluster.start("edge", "");
 
         bridge.externalInstances().announce(kind, Optional.of("Some detail."));
 
         awaitProblems(1);
         Result members = cluster.run("members");
-        assertThat(members.out()).contains("The bridge edge-2 " + words, "Some detail.");
+        assertThat(members.out()).contains("The bridge edge-2 is open", "Some detail.");
         assertThat(members.code()).isOne();
         assertThat(cluster.run("members", "--json").out()).contains("\"problems\":[\"bridge ");
-        assertThat(cluster.run("services").code()).isEqualTo(codeOfServices);
+        assertThat(cluster.run("services").code()).isZero();
 
         bridge.externalInstances().announce(kind, Optional.empty());
 

@@ -2,8 +2,6 @@ package io.gossipdiscovery.cli.internal.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.bridge.internal.Bridge;
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,10 +69,7 @@ class JarIT {
                             .map(ZipEntry::getName)
                             .filter(name -> name.endsWith(".class"))
                             .map(name -> name.substring(0, name.lastIndexOf('/')).replace('/', '.'))
-                            .filter(
-                                    name ->
-                                            !name.startsWith("io.gossipdiscovery")
-                                                    || name.contains(".shaded."))
+                            .filter(name -> !name.startsWith("io.gossipdiscovery"))
                             .map(
                                     name ->
                                             listed.stream()
@@ -116,23 +111,6 @@ class JarIT {
 
         assertThat(read(JAR, THIRD_PARTY))
                 .containsIgnoringWhitespaces(read(slf4j, "META-INF/LICENSE.txt"));
-    }
-
-    /** Spring Boot and Java act on classes and files of Gson and dnsjava, if they find them. */
-    @Test
-    void theJarOfTheBridgeShowsNoLibraryToAnApplication() throws IOException, URISyntaxException {
-        Path bridge =
-                Path.of(Bridge.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-
-        try (ZipFile jar = new ZipFile(bridge.toFile())) {
-            assertThat(jar.stream().filter(it -> !it.isDirectory()).map(ZipEntry::getName))
-                    .allMatch(
-                            name ->
-                                    name.matches(
-                                            "io/gossipdiscovery/.*|META-INF/(?!services|versions).*"));
-        }
-        assertThat(read(JAR, THIRD_PARTY).lines())
-                .containsAll(read(bridge, THIRD_PARTY).lines().toList());
     }
 
     @Test

@@ -22,13 +22,12 @@ class NodeUsageTest {
                 "agent --bind 10.1.2.3|add --no-encryption",
                 "agent --bind localhost|--bind is 'localhost'",
                 "agent --seed 192.0.2.77|add --bind 0.0.0.0",
-                "agent --eureka 0.0.0.0:0 ALONE|Set --token-file",
+                "agent --consul 0.0.0.0:0 ALONE|Set --token-file",
                 "agent --dns 0.0.0.0:0 ALONE|add dns to --open",
                 "agent --consul 0 --open consull|--open names 'consull'",
                 "agent --consul 0 --tls-key key.pem|Set both --tls-certificate and --tls-key",
                 "agent --token-file tokens|--token-file has no effect without a port",
-                "agent --eureka 0 --copy-from http://me:se^cret@old/eureka|--copy-from is no URL",
-                "agent --eureka 0 --copyfrom http://me:secret@old/eureka|Did you mean --copy-from",
+                "agent --siteaddress http://me:secret@old|Did you mean --site-address",
                 "agent --service db ALONE|Write db=5432",
                 "agent --tag a --service db=1 ALONE|--tag belongs to a service. Write --service",
                 "agent --health /healthz ALONE|--health belongs to a service",
@@ -36,7 +35,8 @@ class NodeUsageTest {
                 "agent --service db=1 --health healthz ALONE|Write a path such as /healthz",
                 "agent --service db=1 --health /100% ALONE|--health is '/100%'",
                 "agent --service db=127.0.0.1:1 --health / ALONE|Leave the host out of --service",
-                "agent --service db=1 --health / --no-probe db ALONE|--no-probe forbids the --health",
+                "agent --service db=1 --health / --no-probe ALONE|--no-probe forbids the --health",
+                "agent --no-probe --service db=1 ALONE|--no-probe belongs to a service",
                 "agent --drain -1|--drain is negative"
             })
     void theErrorNamesTheOption(String arguments, String expected) {

@@ -109,8 +109,8 @@ class FixedAddressServiceTest {
 
     @Test
     void aDeadServiceDoesNotStayUnconfirmed() {
-        FixedAddressService earlier = service(first, DB);
-        earlier.forbidProbes(); // otherwise, the node would find out by itself
+        // With probes, the node would find out by itself.
+        FixedAddressService earlier = service(first, DB + " --no-probe");
         earlier.update(ACCEPTED);
         await(() -> listed(second).size() == 1);
         NodeOptions.leave(first);

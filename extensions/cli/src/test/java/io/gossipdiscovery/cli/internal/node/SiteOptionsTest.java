@@ -3,7 +3,6 @@ package io.gossipdiscovery.cli.internal.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.sites.internal.link.SiteSettings;
 import io.gossipdiscovery.sites.internal.link.SiteSettings.LinkSettings;
 
@@ -72,11 +71,8 @@ class SiteOptionsTest {
             })
     void aWrongOptionIsNamed(String options, String message) {
         assertThatThrownBy(() -> config(options))
-                .isInstanceOfSatisfying(
-                        BridgeSettingException.class,
-                        it ->
-                                assertThat(it.getMessage(SiteOptions::option))
-                                        .contains(message)
-                                        .doesNotContain("secret"));
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(message)
+                .hasMessageNotContaining("secret");
     }
 }

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.sites.internal.exports;
 
 import io.gossipdiscovery.bridge.internal.readiness.ReadinessTracker;
-import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.ExternalState;
@@ -10,6 +9,7 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.sites.internal.link.ClusterNode;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,10 @@
 package io.gossipdiscovery.sites.internal.imports;
 
-import io.gossipdiscovery.bridge.internal.access.Tenant;
-import io.gossipdiscovery.bridge.internal.registry.InstanceQuota;
-import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.sites.internal.link.ClusterNode;
 import io.netty.util.NetUtil;
 
 import java.net.InetAddress;
@@ -63,10 +61,6 @@ final class LocalAddresses {
                     .filter(it -> !it.isDeregistered())
                     .map(ExternalInstance::instance)
                     .filter(it -> it.site().isEmpty())
-                    // A remote instance is not imported if its address is in this set. Leave out
-                    // instances that Eureka clients registered with an access token, so that such a
-                    // client cannot block an import by registering the remote instance's address.
-                    .filter(it -> !Tenant.isToken(InstanceQuota.tenantOf(it)))
                     .forEach(it -> addresses.addAll(of(it)));
         }
         return addresses;

@@ -1,12 +1,12 @@
 package io.gossipdiscovery.sites.internal.imports;
 
-import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ServiceName;
+import io.gossipdiscovery.sites.internal.link.ClusterNode;
 import io.gossipdiscovery.sites.internal.link.InstanceBatches;
 import io.gossipdiscovery.sites.internal.link.LinkContext;
 import io.gossipdiscovery.sites.internal.link.LinkCounters.Count;
@@ -177,9 +177,9 @@ final class SiteImports {
     }
 
     /**
-     * Registers an imported instance, or skips it if the node has no room for it. Eureka
-     * registrations count towards the same limit, and may have used it up since the import quota
-     * was calculated. The quota is recalculated with the other site's next response.
+     * Registers an imported instance, or skips it if the node has no room for it. The agent's own
+     * services count towards the same limit, and may have used it up since the import quota was
+     * calculated. The quota is recalculated with the other site's next response.
      */
     private void registerOrLeaveOut(Instance instance) {
         if (!register(instance)) {

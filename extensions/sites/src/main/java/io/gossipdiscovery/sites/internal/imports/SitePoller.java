@@ -208,7 +208,7 @@ final class SitePoller {
         long now = context.scheduler().nanoTime();
         List<Target> all = new ArrayList<>();
         for (URI url : keys.link().urls()) {
-            names.get(Target.hostOf(url), keys.link()::site, now).stream()
+            names.get(Target.hostOf(url), keys.link().site(), now).stream()
                     .sorted(Comparator.comparing(InetAddress::getAddress, Arrays::compare))
                     .limit(MAX_ADDRESSES)
                     .forEach(it -> all.add(Target.of(url, it)));

@@ -1,8 +1,5 @@
 package io.gossipdiscovery.sites.internal.link;
 
-import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
-import io.gossipdiscovery.bridge.internal.registry.EurekaField;
-import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.model.Instance;
@@ -39,7 +36,7 @@ public final class Ingress {
      *
      * @param pattern the value of the {@code address} setting, such as {@code
      *     https://{service}.east.example.com}
-     * @throws BridgeSettingException if the pattern is invalid
+     * @throws IllegalArgumentException if the pattern is invalid
      */
     public Ingress(String pattern) {
         Matcher parts = ADDRESS.matcher(pattern);
@@ -53,7 +50,7 @@ public final class Ingress {
 
     /**
      * Checks that the ingress URL has a valid host and port once the given service name is filled
-     * into its placeholder. Throws a {@link BridgeSettingException} otherwise.
+     * into its placeholder. Throws an {@link IllegalArgumentException} otherwise.
      */
     public void check(String service) {
         try {
@@ -63,9 +60,9 @@ public final class Ingress {
         }
     }
 
-    private static BridgeSettingException wrong(String problem) {
-        return new BridgeSettingException(
-                "{address} %s. Write one such as https://{service}.east.example.com, with or without a port, and without a path."
+    private static IllegalArgumentException wrong(String problem) {
+        return new IllegalArgumentException(
+                "--site-address %s. Write one such as https://{service}.east.example.com, with or without a port, and without a path."
                         .formatted(problem));
     }
 
@@ -128,8 +125,7 @@ public final class Ingress {
         return Stream.of(
                         instance.host(),
                         entry.node().address().host(),
-                        instance.metadata().getOrDefault(Instance.MANAGEMENT_ADDRESS, ""),
-                        EurekaRegistration.unpack(instance).get(EurekaField.IP))
+                        instance.metadata().getOrDefault(Instance.MANAGEMENT_ADDRESS, ""))
                 .filter(it -> !it.isEmpty());
     }
 }

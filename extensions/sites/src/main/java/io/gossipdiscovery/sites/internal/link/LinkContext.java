@@ -1,7 +1,5 @@
 package io.gossipdiscovery.sites.internal.link;
 
-import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
-
 import java.util.random.RandomGenerator;
 
 /**

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.sites.internal.link;
 
-import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.common.SecretFile;
 import io.gossipdiscovery.internal.config.SecurityConfig;
@@ -38,15 +37,15 @@ public final class LinkKeys {
             LinkCipher theirPolls,
             LinkCipher ownAnswers) {}
 
-    /** Reads the file, or throws a {@link BridgeSettingException}. */
+    /** Reads the file, or throws an {@link IllegalArgumentException}. */
     public LinkKeys(String home, LinkSettings link) {
         this.home = home;
         this.link = link;
         file =
                 new SecretFile(
                         link.keyFile().toString(),
-                        "{key-file} of the link to " + link.site(),
-                        BridgeSettingException::new);
+                        "--link-key-file of the link to " + link.site(),
+                        IllegalArgumentException::new);
         ciphers = derive(read());
     }
 
@@ -76,9 +75,9 @@ public final class LinkKeys {
         }
     }
 
-    private static BridgeSettingException shared(LinkSettings link, String owner) {
-        return new BridgeSettingException(
-                "{key-file} of the link to %s has a key of %s. Give each pair of sites a key of its own: openssl rand -base64 32"
+    private static IllegalArgumentException shared(LinkSettings link, String owner) {
+        return new IllegalArgumentException(
+                "--link-key-file of the link to %s has a key of %s. Give each pair of sites a key of its own: openssl rand -base64 32"
                         .formatted(link.site(), owner));
     }
 
@@ -128,7 +127,7 @@ public final class LinkKeys {
                         secrets.size());
             }
             isBroken = false;
-        } catch (BridgeSettingException e) {
+        } catch (IllegalArgumentException e) {
             if (!isBroken) {
                 log.warn("The link to {} keeps its old keys. {}", link.site(), e.getMessage());
             }
@@ -148,8 +147,8 @@ public final class LinkKeys {
     private List<byte[]> read() {
         List<byte[]> secrets = decode(file.readPrivate().lines().toList());
         if (secrets.isEmpty() || secrets.stream().anyMatch(it -> it.length != SECRET_BYTES)) {
-            throw new BridgeSettingException(
-                    "{key-file} of the link to %s must have 32 random bytes in base64 on each line. This command creates a key: openssl rand -base64 32"
+            throw new IllegalArgumentException(
+                    "--link-key-file of the link to %s must have 32 random bytes in base64 on each line. This command creates a key: openssl rand -base64 32"
                             .formatted(link.site()));
         }
         return secrets;

@@ -17,10 +17,6 @@ public final class SharedMetadata {
                             // Addresses and credentials that monitoring systems use.
                             "(management|prometheus|health|jmx)[._-].*",
                             "service-url|user|password|user[._-](name|password)",
-                            // The fields of a Eureka registration. They include service aliases
-                            // (VIP addresses), which could attract calls that are meant for other
-                            // services.
-                            "_eureka|@class",
                             // Consul and Traefik tags, which could make a proxy create routes for
                             // any host name.
                             "tag\\.\\d+|traefik[._-].*",

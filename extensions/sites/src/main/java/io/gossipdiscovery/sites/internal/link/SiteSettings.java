@@ -1,6 +1,5 @@
 package io.gossipdiscovery.sites.internal.link;
 
-import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.bridge.internal.config.ListenAddress;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ServiceName;
@@ -19,8 +18,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The settings of a node that links its site (cluster) to other sites. They come from command line
- * options or Spring properties. Create them with {@link #parse}.
+ * The settings of a node that links its site (cluster) to other sites. They come from the agent's
+ * options. Create them with {@link #parse}.
  *
  * @param name the name of this site
  * @param listen the address at which other sites poll this node. It is required for exporting
@@ -39,17 +38,6 @@ public record SiteSettings(
         Optional<Path> weightFile,
         Optional<Tls> tls,
         List<LinkSettings> links) {
-    public static final List<String> SITE_NAMES =
-            List.of(
-                    "name",
-                    "listen",
-                    "address",
-                    "weight-file",
-                    "tls-certificate",
-                    "tls-key",
-                    "tls-trust");
-    public static final List<String> LINK_NAMES =
-            List.of("site", "url", "key-file", "export", "import", "failover");
 
     /**
      * The maximum number of services in a link's {@code import} list, and likewise in its {@code
@@ -91,23 +79,20 @@ public record SiteSettings(
      */
     public record Tls(Path certificate, Path key, Path authorities) {}
 
-    /** Returns whether any of the settings that {@link #parse} takes has a value. */
-    public static boolean isSet(Map<String, String> site, List<Map<String, String>> links) {
-        return !links.isEmpty() || !site.values().stream().allMatch(String::isBlank);
-    }
-
     /**
      * Converts and checks the settings. The items of a list are separated by commas.
      *
-     * @param site the values of {@link #SITE_NAMES}
-     * @param links the values of {@link #LINK_NAMES} for each link
-     * @throws BridgeSettingException if a setting is wrong or missing
+     * @param site the values of the site: name, listen, address, weight-file, tls-certificate,
+     *     tls-key and tls-trust
+     * @param links the values of each link: site, url, key-file, export, import and failover
+     * @throws IllegalArgumentException if a setting is wrong or missing
      */
     public static SiteSettings parse(Map<String, String> site, List<Map<String, String>> links) {
         SiteSettings settings =
                 new SiteSettings(
-                        siteName(site, "name"),
-                        text(site, "listen").map(it -> ListenAddress.parse("listen", it, 7950)),
+                        siteName("--site", text(site, "name").orElse("")),
+                        text(site, "listen")
+                                .map(it -> ListenAddress.parse("site-listen", it, 7950)),
                         text(site, "address"),
                         text(site, "weight-file").map(Path::of),
                         tls(site),
@@ -127,12 +112,12 @@ public record SiteSettings(
         }
         require(
                 files.size() == 3,
-                "Mutual TLS needs {tls-certificate}, {tls-key} and {tls-trust}. Set all three, or none.");
+                "Mutual TLS needs --site-tls-certificate, --site-tls-key and --site-tls-trust. Set all three, or none.");
         return Optional.of(new Tls(files.get(0), files.get(1), files.get(2)));
     }
 
     private static LinkSettings link(Map<String, String> values) {
-        String site = siteName(values, "site");
+        String site = siteName("--link", text(values, "site").orElse(""));
         return new LinkSettings(
                 site,
                 keyFile(site, text(values, "key-file").orElse("")),
@@ -142,12 +127,11 @@ public record SiteSettings(
                 services(site, values, "failover"));
     }
 
-    private static String siteName(Map<String, String> values, String setting) {
-        String name = text(values, setting).orElse("");
+    private static String siteName(String option, String name) {
         require(
                 SiteLink.isName(name),
-                "{%s} is '%s'. Write the name of a site, such as east-1: up to 32 lower-case letters, digits and single hyphens, with a letter first.",
-                setting,
+                "%s is '%s'. Write the name of a site, such as east-1: up to 32 lower-case letters, digits and single hyphens, with a letter first.",
+                option,
                 name);
         return name;
     }
@@ -161,7 +145,7 @@ public record SiteSettings(
             // Fall through to the exception below.
         }
         throw wrong(
-                "The link to %s needs {key-file}, with the same key in both sites. This command creates a key: openssl rand -base64 32",
+                "The link to %s needs --link-key-file, with the same key in both sites. This command creates a key: openssl rand -base64 32",
                 site);
     }
 
@@ -184,7 +168,7 @@ public record SiteSettings(
             // Fall through to the exception below.
         }
         throw wrong(
-                "{url} of the link to %s is wrong. Write one such as http://link.example.com:7950, without a password or a query.",
+                "--url of the link to %s is wrong. Write one such as http://link.example.com:7950, without a password or a query.",
                 site);
     }
 
@@ -192,7 +176,7 @@ public record SiteSettings(
         List<String> services = list(values, setting);
         require(
                 services.size() <= MAX_SERVICES,
-                "{%s} of the link to %s has %d services. Name at most %d.",
+                "--%s of the link to %s has %d services. Name at most %d.",
                 setting,
                 site,
                 services.size(),
@@ -202,7 +186,7 @@ public record SiteSettings(
                 new Instance.Key(service, Optional.of(site), "id");
             } catch (IllegalArgumentException e) {
                 throw wrong(
-                        "{%s} of the link to %s has '%s'. Write the full name of each service: letters, digits, hyphens and dots.",
+                        "--%s of the link to %s has '%s'. Write the full name of each service: letters, digits, hyphens and dots.",
                         setting, site, service);
             }
         }
@@ -210,7 +194,7 @@ public record SiteSettings(
     }
 
     /**
-     * Throws a {@link BridgeSettingException} if the settings are inconsistent, for example if
+     * Throws an {@link IllegalArgumentException} if the settings are inconsistent, for example if
      * services are exported without a listen address.
      */
     private void check() {
@@ -218,20 +202,20 @@ public record SiteSettings(
         ingress.ifPresent(it -> it.check("service"));
         require(
                 !links.isEmpty(),
-                "{name} is set, but there is no link. Add one with {site}. Only link nodes need the name.");
+                "--site is set, but there is no link. Add one with --link. Only link nodes need the name.");
         List<String> sites = new ArrayList<>(List.of(name));
         for (LinkSettings link : links) {
             require(
                     !link.site.equals(name),
-                    "{site} is %s, as is {name}. Write the name of the other site.",
+                    "--link is %s, as is --site. Write the name of the other site.",
                     name);
             require(
                     !sites.contains(link.site),
-                    "{site} is %s in two links. Write one link, with all addresses in {url}.",
+                    "--link is %s in two links. Write one link, with all addresses in --url.",
                     link.site);
             require(
                     sites.size() <= SiteLink.MAX_LINKS,
-                    "There are more than %d links. Give {site} %s to other link nodes.",
+                    "There are more than %d links. Give --link %s to other link nodes.",
                     SiteLink.MAX_LINKS,
                     link.site);
             sites.add(link.site);
@@ -239,16 +223,16 @@ public record SiteSettings(
         for (LinkSettings link : links) {
             require(
                     link.exports.isEmpty() || listen.isPresent(),
-                    "The link to %s has {export}, but {listen} is not set. Set it, for example to 0.0.0.0:7950.",
+                    "The link to %s has --export, but --site-listen is not set. Set it, for example to 0.0.0.0:7950.",
                     link.site);
             require(
                     link.wanted().isEmpty() || !link.urls.isEmpty(),
-                    "The link to %s imports services, but has no {url}. Set it to where the link nodes of %1$s listen.",
+                    "The link to %s imports services, but has no --url. Set it to where the link nodes of %1$s listen.",
                     link.site);
             require(
                     tls.isEmpty()
                             || link.urls.stream().allMatch(it -> it.getScheme().equals("https")),
-                    "{tls-trust} is set, but {url} of the link to %s has no TLS. Begin it with https://.",
+                    "--site-tls-trust is set, but --url of the link to %s has no TLS. Begin it with https://.",
                     link.site);
             requirePlainNames(link, "export", link.exports, sites);
             requirePlainNames(link, "import", link.imports, sites);
@@ -263,7 +247,7 @@ public record SiteSettings(
             ServiceName name = ServiceName.parse(service);
             require(
                     name.site().filter(sites::contains).isEmpty(),
-                    "{%s} of the link to %s has %s, which ends in a site. Write %s. Imports are never passed on.",
+                    "--%s of the link to %s has %s, which ends in a site. Write %s. Imports are never passed on.",
                     setting,
                     link.site,
                     service,
@@ -288,7 +272,7 @@ public record SiteSettings(
         }
     }
 
-    private static BridgeSettingException wrong(String message, Object... arguments) {
-        return new BridgeSettingException(message.formatted(arguments));
+    private static IllegalArgumentException wrong(String message, Object... arguments) {
+        return new IllegalArgumentException(message.formatted(arguments));
     }
 }

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.sites.internal.link;
 
-import io.gossipdiscovery.bridge.internal.config.BridgeSettingException;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.model.SiteLink;
 
@@ -34,14 +33,15 @@ public final class SiteWeight {
      * Reads the site's initial weight from the given file. If no file is configured, the weight is
      * always 100 percent.
      *
-     * @throws BridgeSettingException if the file is unreadable or invalid
+     * @throws IllegalArgumentException if the file is unreadable or invalid
      */
     public SiteWeight(Optional<Path> file) {
         this.file = file;
         try {
             read();
         } catch (IOException e) {
-            throw new BridgeSettingException("{weight-file} cannot be used: " + e + ". " + FIX);
+            throw new IllegalArgumentException(
+                    "--site-weight-file cannot be used: " + e + ". " + FIX);
         }
     }
 

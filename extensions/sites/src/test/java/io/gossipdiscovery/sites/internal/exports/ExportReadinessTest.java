@@ -3,12 +3,12 @@ package io.gossipdiscovery.sites.internal.exports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
+import io.gossipdiscovery.sites.internal.link.ClusterNode;
 import io.gossipdiscovery.test.internal.MemoryNetwork;
 
 import org.junit.jupiter.api.Test;

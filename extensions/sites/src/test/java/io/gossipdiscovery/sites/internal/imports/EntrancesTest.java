@@ -2,12 +2,6 @@ package io.gossipdiscovery.sites.internal.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.bridge.internal.access.ServicePatterns;
-import io.gossipdiscovery.bridge.internal.registry.EurekaField;
-import io.gossipdiscovery.bridge.internal.registry.EurekaRegistration;
-import io.gossipdiscovery.bridge.internal.registry.Registry;
-import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
-import io.gossipdiscovery.bridge.internal.runtime.ClusterNode;
 import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
 import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -42,12 +36,6 @@ import java.util.UUID;
  * gossip. The node only advertises its address, and nothing connects to the generated hosts.
  */
 class EntrancesTest {
-    private static final List<EurekaField> URLS =
-            List.of(
-                    EurekaField.HOME_URL,
-                    EurekaField.HEALTH_URL,
-                    EurekaField.STATUS_URL,
-                    EurekaField.SECURE_HEALTH_URL);
     private static final String GOOD_HOST = "192.0.2.99";
 
     @ParameterizedTest(name = "node at {0}, seed {1}")
@@ -62,7 +50,6 @@ class EntrancesTest {
                 answers.add(isAllowed);
 
                 checkAsHost(node, host, isAllowed);
-                checkInEurekasFields(node, host, isAllowed);
             }
         }
         assertThat(answers).as("the generator makes hosts of both kinds").hasSize(2);
@@ -132,9 +119,6 @@ class EntrancesTest {
                                                     .register(it, ExternalState.ELSEWHERE)))
                     .as("register %s", it)
                     .isEqualTo(isAllowed);
-            assertThat(succeeds(() -> registry(node).register(EurekaRegistration.unpack(it), "")))
-                    .as("bridge %s", it)
-                    .isEqualTo(isAllowed);
         }
         var link =
                 new LinkSettings(
@@ -147,26 +131,6 @@ class EntrancesTest {
         assertThat(imported.services().get("orders"))
                 .as("link %s", host)
                 .hasSize(isAllowed ? 1 : 0);
-    }
-
-    private static void checkInEurekasFields(RunningNode node, String host, boolean isAllowed) {
-        EurekaRegistration usual =
-                EurekaRegistration.unpack(Instance.of("cart", "1", GOOD_HOST, 80));
-        String url = "https://user@" + (host.contains(":") ? "[" + host + "]" : host) + "/x";
-        EurekaRegistration sent = usual.with(EurekaField.IP, host);
-        for (EurekaField field : URLS) {
-            sent = sent.with(field, url);
-        }
-
-        registry(node).register(sent, "");
-
-        EurekaRegistration listed =
-                EurekaRegistration.unpack(node.externalInstances().get(sent.key()).orElseThrow());
-        assertThat(listed).as("ipAddr and URLs with %s", host).isEqualTo(isAllowed ? sent : usual);
-    }
-
-    private static Registry registry(RunningNode node) {
-        return new Registry(ClusterNode.of(node), new BridgeCounters(), ServicePatterns.NONE, 0);
     }
 
     private static boolean succeeds(Runnable entrance) {

@@ -1,11 +1,11 @@
 package io.gossipdiscovery.sites.internal.imports;
 
-import static io.gossipdiscovery.bridge.internal.registry.Nodes.await;
+import static io.gossipdiscovery.bridge.internal.runtime.Nodes.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.internal.registry.Nodes;
+import io.gossipdiscovery.bridge.internal.runtime.Nodes;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;

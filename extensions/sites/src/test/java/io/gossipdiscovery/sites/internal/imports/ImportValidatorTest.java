@@ -52,7 +52,6 @@ class ImportValidatorTest {
                         "gossip-id",
                         "management.address",
                         "Management.Context-Path",
-                        "_eureka",
                         "tag.0",
                         "weight",
                         "user.password")) {

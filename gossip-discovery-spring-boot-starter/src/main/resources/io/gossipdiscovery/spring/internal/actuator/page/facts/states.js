@@ -20,7 +20,6 @@ export const STATES = {
     UNKNOWN: { label: 'unknown status', shape: 'out-of-service', isPlanned: true },
     OUTLIER: { label: 'outlier', shape: 'outlier', isUp: true },
     FAILING: { label: 'failing', shape: 'failing', isUp: true },
-    OVERDUE: { label: 'overdue', shape: 'suspect' },
     UNCONFIRMED: { label: 'unconfirmed', shape: 'suspect' },
     SITE_DISCONNECTED: { label: 'disconnected', shape: 'suspect' },
     EJECTED: { label: 'ejected', shape: 'ejected' },
@@ -79,9 +78,6 @@ export function reasonText(instances, now) {
     const isOne = instances.length === 1;
     if (first.callable && STATES[first.state].isUp) {
         return whyFewerCalls(first) || faultsText(first);
-    }
-    if (first.state === 'OVERDUE' && first.callable) {
-        return `${stateReasonText(instances, now)} Gets calls until its lease expires.`;
     }
     if (first.callable) {
         const hasFailedRecently = first.state === 'FLAPPING' || first.state === 'EJECTED';
@@ -143,8 +139,6 @@ function stateReasonText(instances, now) {
             return 'Failed and came back several times. Called again after a minute without a failure.';
         case 'SUSPECT':
             return first.registrar ? `The member on its machine, ${first.registrar.name}, does not reply.` : suspicionText(instances, now);
-        case 'OVERDUE':
-            return 'The bridge gets no heartbeats.';
         case 'UNCONFIRMED':
             return `No live member registers ${isOne ? 'it' : 'them'} any more.`;
         case 'SITE_DISCONNECTED':

@@ -1,4 +1,4 @@
-package io.gossipdiscovery.bridge.internal.runtime;
+package io.gossipdiscovery.bridge.internal.consul;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
@@ -11,35 +11,28 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Function;
 
 /**
- * Remembers the Consul tags or Eureka VIP addresses that all local instances of a service have in
- * common. Instances from other sites inherit these aliases, so clients that look the service up by
- * an alias can fail over too. The aliases are kept after the last local instance has stopped. Not
- * thread-safe.
+ * Remembers the Consul tags that all local instances of a service have in common. Instances from
+ * other sites inherit these tags, so clients that look the service up by a tag can fail over too.
+ * The tags are kept after the last local instance has stopped. Not thread-safe.
  */
-public final class ServiceAliases {
+public final class ServiceTags {
     /**
-     * Maximum number of services whose aliases are remembered. At the limit, the least recently
-     * used one is dropped.
+     * Maximum number of services whose tags are remembered. At the limit, the least recently used
+     * one is dropped.
      */
     private static final int MAX_SERVICES = 4096;
 
-    private record Names(Selection selection, List<String> common) {}
+    private record Tags(Selection selection, List<String> common) {}
 
     private final Router here = Router.create().withoutFailover().inBackground();
-    private final Map<String, Names> services = new LruMap<>(MAX_SERVICES);
-    private final Function<Instance, List<String>> namesOf;
+    private final Map<String, Tags> services = new LruMap<>(MAX_SERVICES);
     private long catalogVersion = -1;
 
-    public ServiceAliases(Function<Instance, List<String>> namesOf) {
-        this.namesOf = namesOf;
-    }
-
     /**
-     * Records the aliases (Consul tags or Eureka VIP addresses) that the local instances of each
-     * service have in common. Must be called after each change of the catalog.
+     * Records the tags that the local instances of each service have in common. Must be called
+     * after each change of the catalog.
      */
     public void update(Catalog catalog) {
         if (catalog.version() <= catalogVersion || catalog.sites().isEmpty()) {
@@ -49,7 +42,7 @@ public final class ServiceAliases {
         for (String service : catalog.services()) {
             String key = service.toLowerCase(Locale.ROOT);
             Selection selection = here.select(catalog, key);
-            Names last = services.get(key);
+            Tags last = services.get(key);
             if (last == null || last.selection != selection) {
                 remember(key, selection);
             }
@@ -66,20 +59,20 @@ public final class ServiceAliases {
         if (local.isEmpty()) {
             return;
         }
-        List<String> common = new ArrayList<>(namesOf.apply(local.get(0)));
-        local.forEach(it -> common.retainAll(namesOf.apply(it)));
-        services.put(service, new Names(selection, List.copyOf(common)));
+        List<String> common = new ArrayList<>(ConsulTags.of(local.get(0)));
+        local.forEach(it -> common.retainAll(ConsulTags.of(it)));
+        services.put(service, new Tags(selection, List.copyOf(common)));
     }
 
     /**
-     * Returns the aliases of an instance. An instance of another site has none if it was looked up
-     * by a site-qualified name such as {@code orders--west}.
+     * Returns the tags of an instance. An instance of another site has none if it was looked up by
+     * a site-qualified name such as {@code orders--west}.
      */
     public List<String> of(String askedName, CatalogEntry entry) {
         if (entry.site().isEmpty()) {
-            return namesOf.apply(entry.instance());
+            return ConsulTags.of(entry.instance());
         }
-        Names names = services.get(askedName.toLowerCase(Locale.ROOT));
-        return names == null ? List.of() : names.common;
+        Tags tags = services.get(askedName.toLowerCase(Locale.ROOT));
+        return tags == null ? List.of() : tags.common;
     }
 }

@@ -1,6 +1,6 @@
-package io.gossipdiscovery.spring.spi;
+package io.gossipdiscovery.spring.internal.properties;
 
-import io.gossipdiscovery.annotation.UnstableApi;
+import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.core.io.Resource;
@@ -10,12 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * Lets a property that names a file take the prefixes {@code file:} and {@code classpath:}.
- *
- * @since 0.1.0
- */
-@UnstableApi
+/** Lets a property that names a file take the prefixes {@code file:} and {@code classpath:}. */
 public final class FileProperty {
 
     private FileProperty() {}

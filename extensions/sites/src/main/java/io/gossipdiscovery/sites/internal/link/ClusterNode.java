@@ -1,20 +1,18 @@
-package io.gossipdiscovery.bridge.internal.runtime;
+package io.gossipdiscovery.sites.internal.link;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.ExternalInstances;
 import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.report.TerminatedInstance;
-import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 
 import java.util.List;
 
 /**
- * The subset of {@link GossipDiscovery} and its diagnostics that the Eureka registry and the site
- * links use. The simulator provides its own implementation.
+ * The subset of {@link GossipDiscovery} and its diagnostics that the site links use. The simulator
+ * provides its own implementation.
  */
 public interface ClusterNode {
     NodeId self();
@@ -31,9 +29,6 @@ public interface ClusterNode {
     JoinStatus joinStatus();
 
     boolean isIsolated();
-
-    /** Returns the instances that were recently removed from the catalog. */
-    List<Instance> terminatedInstances();
 
     static ClusterNode of(RunningNode node) {
         return new ClusterNode() {
@@ -70,13 +65,6 @@ public interface ClusterNode {
             @Override
             public boolean isIsolated() {
                 return node.diagnostics().isIsolated();
-            }
-
-            @Override
-            public List<Instance> terminatedInstances() {
-                return node.diagnostics().terminatedInstances().stream()
-                        .map(TerminatedInstance::instance)
-                        .toList();
             }
         };
     }
