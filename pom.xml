@@ -414,7 +414,7 @@
             </modules>
             <properties>
                 <!-- Of the slow tests, only those with the tag "boot3" run. The checks before a release run all. -->
-                <excludedGroups>slow &amp; !boot3</excludedGroups>
+                <excludedGroups>slow &amp; !boot3,release</excludedGroups>
             </properties>
         </profile>
         <!-- Runs the benchmarks, see docs/reference/benchmarks.md. Other builds do not download what they compare us with. -->

@@ -188,6 +188,25 @@
                             </target>
                         </configuration>
                     </execution>
+                    <execution>
+                        <id>copy-migration-from-eureka</id>
+                        <phase>process-sources</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target>
+                                <copy todir="${project.build.directory}/copied/test/java">
+                                    <fileset dir="${project.basedir}/../registry-tests/src/test/java"
+                                             includes="**/FromEurekaTest.java,**/Rollouts.java,**/Application.java,**/Deployment.java,
+                                                       **/Load.java,**/Registry.java,**/Servers.java,**/Programs.java"/>
+                                    <fileset dir="${project.basedir}/../network-tests/src/main/java" includes="**/ChildProcess.java,**/Ports.java,**/Shell.java"/>
+                                </copy>
+                                <replace dir="${project.build.directory}/copied/test/java" encoding="UTF-8" includes="**/registries/**"
+                                         replacefilterfile="${project.basedir}/../../extensions/spring-boot3-starter/moved-classes.properties"/>
+                            </target>
+                        </configuration>
+                    </execution>
                 </executions>
             </plugin>
             <plugin>

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.registries;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -12,6 +13,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 
+import java.net.URI;
 import java.util.Map;
 
 /** Answers with its port, and calls others by name. Knows no registry. */
@@ -20,6 +22,7 @@ import java.util.Map;
 @EnableAutoConfiguration
 class Application {
     private static final JdkClientHttpRequestFactory HTTP = new JdkClientHttpRequestFactory();
+    private static final RestClient DIRECT = RestClient.builder().requestFactory(HTTP).build();
 
     private final Environment environment;
 
@@ -50,12 +53,15 @@ class Application {
                 client.get().uri("http://" + service + "/port").retrieve().body(String.class));
     }
 
+    /** Calls the first instance that the discovery client lists, without a load balancer. */
+    static void callFirstListed(ApplicationContext caller, String service) {
+        URI instance = caller.getBean(DiscoveryClient.class).getInstances(service).get(0).getUri();
+        DIRECT.get().uri(instance.resolve("/port")).retrieve().body(String.class);
+    }
+
     /** Sends a POST to an endpoint of the actuator, as an operator does. */
     static void operate(ApplicationContext application, String endpoint, Map<String, String> body) {
-        RestClient.builder()
-                .requestFactory(HTTP)
-                .build()
-                .post()
+        DIRECT.post()
                 .uri("http://127.0.0.1:" + port(application) + "/actuator/" + endpoint)
                 .contentType(MediaType.APPLICATION_JSON)
                 .body(body)

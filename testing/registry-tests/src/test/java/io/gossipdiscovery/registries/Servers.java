@@ -4,6 +4,8 @@ import static io.gossipdiscovery.network.Ports.freePort;
 
 import static org.awaitility.Awaitility.await;
 
+import com.netflix.eureka.registry.PeerAwareInstanceRegistry;
+
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -46,6 +49,7 @@ final class Servers implements AutoCloseable {
                     "management.endpoints.access.default=unrestricted",
                     "management.endpoints.web.exposure.include=*",
                     "management.health.config.enabled=false",
+                    "spring.aop.auto=false", // matching aspects slows down each start
                     "spring.main.banner-mode=off",
                     "logging.level.root=warn");
 
@@ -112,6 +116,12 @@ final class Servers implements AutoCloseable {
             seed = RunningNode.start(NodeConfig.local().cluster(cluster));
         }
         return seed;
+    }
+
+    /** Does what a stopping client does by default, but without the client's wait of 3 s. */
+    void removeFromEureka(String service, String id) {
+        eureka.getBean(PeerAwareInstanceRegistry.class)
+                .cancel(service.toUpperCase(Locale.ROOT), id, false);
     }
 
     String eurekaUrl() {
