@@ -41,6 +41,7 @@
         <module>gossip-discovery-spring-boot-starter</module>
         <module>extensions/test</module>
         <module>sample-app</module>
+        <module>testing/processes</module>
         <module>testing/demo</module>
     </modules>
 
@@ -182,6 +183,11 @@
             <dependency>
                 <groupId>io.gossipdiscovery</groupId>
                 <artifactId>gossip-discovery-spring-boot-admin</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.gossipdiscovery</groupId>
+                <artifactId>processes</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -40,6 +40,11 @@
         </dependency>
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
+            <artifactId>processes</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-migration</artifactId>
             <scope>test</scope>
         </dependency>
@@ -200,7 +205,6 @@
                                     <fileset dir="${project.basedir}/../registry-tests/src/test/java"
                                              includes="**/FromEurekaTest.java,**/Rollouts.java,**/Application.java,**/Deployment.java,
                                                        **/Load.java,**/Registry.java,**/Servers.java,**/Programs.java"/>
-                                    <fileset dir="${project.basedir}/../network-tests/src/main/java" includes="**/ChildProcess.java,**/Ports.java,**/Shell.java"/>
                                 </copy>
                                 <replace dir="${project.build.directory}/copied/test/java" encoding="UTF-8" includes="**/registries/**"
                                          replacefilterfile="${project.basedir}/../../extensions/spring-boot3-starter/moved-classes.properties"/>

@@ -22,6 +22,10 @@
     <dependencies>
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
+            <artifactId>processes</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-core</artifactId>
         </dependency>
         <dependency>

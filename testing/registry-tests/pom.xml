@@ -79,17 +79,10 @@
             <artifactId>spring-cloud-config-server</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- For ChildProcess and Ports. -->
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
-            <artifactId>network-tests</artifactId>
+            <artifactId>processes</artifactId>
             <scope>test</scope>
-            <exclusions>
-                <exclusion>
-                    <groupId>*</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-            </exclusions>
         </dependency>
         <!-- Makes the build write gossip.jar first. Its log must not be on the class path. -->
         <dependency>

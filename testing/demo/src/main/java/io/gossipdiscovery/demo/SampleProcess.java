@@ -1,5 +1,7 @@
 package io.gossipdiscovery.demo;
 
+import io.gossipdiscovery.processes.ChildProcess;
+
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -10,14 +12,12 @@ import java.net.URL;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -33,48 +33,42 @@ final class SampleProcess {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     private final String name;
-    private final Path log;
-    private final Process process;
+    private final ChildProcess process;
     private volatile int port;
 
     /** Starts the process, and does not wait for it. The name becomes its instance id. */
     SampleProcess(String profile, String name, List<String> settings) {
         this.name = name;
-        this.log = LOGS.resolve(name + ".log");
-        ProcessBuilder builder = new ProcessBuilder(command(profile, name, settings));
-        // The user may have set the key and the seeds of a real cluster.
-        builder.environment().keySet().removeIf(it -> it.startsWith("GOSSIP_"));
         try {
             Files.createDirectories(LOGS);
-            process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+        process =
+                ChildProcess.start(
+                        ChildProcess.jvm(arguments(profile, name, settings)),
+                        LOGS.resolve(name + ".log"));
     }
 
-    private static List<String> command(String profile, String name, List<String> settings) {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        // These options let several JVMs start quickly on a small machine.
-        command.addAll(List.of("-Xmx160m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    private static List<String> arguments(String profile, String name, List<String> settings) {
+        List<String> arguments = new ArrayList<>();
         if (Boolean.getBoolean("sample.aot")) {
-            command.addAll(List.of("-Dspring.aot.enabled=true", "-jar", JAR.toString()));
+            arguments.addAll(List.of("-Dspring.aot.enabled=true", "-jar", JAR.toString()));
             // Processing ahead of time has activated both profiles, so they cannot decide the name.
-            command.add("--spring.application.name=" + profile);
+            arguments.add("--spring.application.name=" + profile);
         } else {
             URL faults = Faults.class.getProtectionDomain().getCodeSource().getLocation();
-            command.add("-Dloader.path=" + Path.of(URI.create(faults.toString())));
-            command.addAll(List.of("-cp", JAR.toString()));
-            command.add("org.springframework.boot.loader.launch.PropertiesLauncher");
-            command.add("--spring.main.sources=" + Faults.class.getName());
+            arguments.add("-Dloader.path=" + Path.of(URI.create(faults.toString())));
+            arguments.addAll(List.of("-cp", JAR.toString()));
+            arguments.add("org.springframework.boot.loader.launch.PropertiesLauncher");
+            arguments.add("--spring.main.sources=" + Faults.class.getName());
         }
-        command.add("--spring.profiles.active=" + profile);
-        command.add("--server.address=127.0.0.1");
-        command.add("--server.port=0");
-        command.add("--gossip.discovery.instance-id=" + name);
-        command.addAll(settings);
-        return command;
+        arguments.add("--spring.profiles.active=" + profile);
+        arguments.add("--server.address=127.0.0.1");
+        arguments.add("--server.port=0");
+        arguments.add("--gossip.discovery.instance-id=" + name);
+        arguments.addAll(settings);
+        return arguments;
     }
 
     String name() {
@@ -99,12 +93,7 @@ final class SampleProcess {
     }
 
     String log() {
-        try {
-            // The log has the charset of the platform. This one can decode any byte.
-            return Files.readString(log, StandardCharsets.ISO_8859_1);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return process.output();
     }
 
     JsonNode get(String path) {
@@ -135,20 +124,19 @@ final class SampleProcess {
 
     /** Kills the process, as {@code kill -9} does, and waits for its end. */
     void kill() {
-        process.destroyForcibly();
-        awaitEnd();
+        process.close();
     }
 
     /** Begins a graceful shutdown. Windows has no SIGTERM, so there the process gets a request. */
     void stop() {
-        if (process.supportsNormalTermination()) {
-            process.destroy();
+        if (process.canTerminate()) {
+            process.terminate();
         } else {
             send("POST", Faults.EXIT_PATH).join();
         }
     }
 
     void awaitEnd() {
-        process.onExit().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+        process.awaitEnd();
     }
 }

@@ -1,9 +1,12 @@
 package io.gossipdiscovery.demo;
 
+import static io.gossipdiscovery.processes.Ports.freePort;
+
+import io.gossipdiscovery.processes.ChildProcess;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -56,7 +59,7 @@ public final class SitesDemonstration {
     private static final int CALLS_TO_COUNT = 20;
 
     private final HttpClient client = HttpClient.newHttpClient();
-    private final Map<String, Process> running = new ConcurrentHashMap<>();
+    private final Map<String, ChildProcess> running = new ConcurrentHashMap<>();
     private final Deque<String> inEast = new ArrayDeque<>();
 
     /** A folder of its own keeps two demonstrations apart. Only its owner can read the key. */
@@ -232,20 +235,14 @@ public final class SitesDemonstration {
         if (hasEnded) {
             return;
         }
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        // Six JVMs on a small machine: little heap, one collector thread, quick compilation.
-        command.addAll(List.of("-Xmx160m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-        command.addAll(List.of("-jar", jar.toString()));
+        List<String> command = new ArrayList<>(List.of("-jar", jar.toString()));
         command.addAll(arguments);
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        // The user may have set the key and the seeds of a real cluster.
-        builder.environment().keySet().removeIf(it -> it.startsWith("GOSSIP_"));
-        running.put(name, builder.redirectOutput(folder.resolve(name + ".log").toFile()).start());
+        running.put(
+                name, ChildProcess.start(ChildProcess.jvm(command), folder.resolve(name + ".log")));
     }
 
     private void kill(String name) {
-        running.remove(name).destroyForcibly().onExit().join();
+        running.remove(name).close();
     }
 
     /** Returns the number of a service's instances that run and get calls, without failover. */
@@ -289,14 +286,8 @@ public final class SitesDemonstration {
 
     private synchronized void end() {
         hasEnded = true;
-        running.values().forEach(it -> it.destroyForcibly().onExit().join());
+        running.values().forEach(ChildProcess::close);
         say("%nAll processes of the demonstration have ended.");
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 
     private static void say(String format, Object... args) {

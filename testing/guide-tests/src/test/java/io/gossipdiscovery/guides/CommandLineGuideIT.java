@@ -5,7 +5,7 @@ import static io.gossipdiscovery.guides.Network.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.network.Shell;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,8 +47,8 @@ class CommandLineGuideIT extends GuideWalkthrough {
                                 System.getProperty("maven.repo.local"), release, Network.GOSSIP_JAR)
                         + page.block("dependency:copy").text();
 
-        Shell.Result result =
-                Shell.run(
+        ChildProcess.Result result =
+                ChildProcess.run(
                         "",
                         List.of(
                                 "env",

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.GuidePage.Block;
 import io.gossipdiscovery.network.Namespace;
-import io.gossipdiscovery.network.Shell;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -26,15 +26,15 @@ final class Machine {
     }
 
     /** Runs a script to its end, whether or not it succeeds. */
-    Shell.Result attempt(String script) {
-        Shell.Result result = Shell.run("", namespace.inside(network.bash(script)));
+    ChildProcess.Result attempt(String script) {
+        ChildProcess.Result result = ChildProcess.run("", namespace.inside(network.bash(script)));
         network.log(address, "$ " + script.strip() + "\n" + result.output());
         return result;
     }
 
     /** Runs a script that must succeed, and returns its output. */
     String run(String script) {
-        Shell.Result result = attempt(script);
+        ChildProcess.Result result = attempt(script);
         assertThat(result.exitCode()).as("%s%n%s", script, result.output()).isZero();
         return result.output();
     }
@@ -101,7 +101,7 @@ final class Machine {
                 }
                 """
                         .formatted(String.join(" accept\n", rules)),
-                List.of(Shell.tool("nft"), "-f", "-"));
+                List.of(ChildProcess.tool("nft"), "-f", "-"));
     }
 
     void close() {

@@ -3,9 +3,8 @@ package io.gossipdiscovery.guides;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import io.gossipdiscovery.network.ChildProcess;
 import io.gossipdiscovery.network.Namespace;
-import io.gossipdiscovery.network.Shell;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
@@ -56,7 +55,7 @@ final class Network implements AutoCloseable {
     /** Skips the tests, with a warning, unless namespaces and these programs are available. */
     static void assumeAvailable(String... programs) {
         Stream.concat(Stream.of("bash", "setsid", "openssl", "curl", "jq"), Stream.of(programs))
-                .filter(program -> Shell.find(program).isEmpty())
+                .filter(program -> ChildProcess.find(program).isEmpty())
                 .map(program -> program + " is not installed")
                 .findFirst()
                 .or(Namespace::missing)
@@ -148,7 +147,8 @@ final class Network implements AutoCloseable {
 
     private static void ip(Namespace namespace, String... commands) {
         namespace.runOrFail(
-                String.join("\n", commands) + "\n", List.of(Shell.tool("ip"), "-batch", "-"));
+                String.join("\n", commands) + "\n",
+                List.of(ChildProcess.tool("ip"), "-batch", "-"));
     }
 
     @Override

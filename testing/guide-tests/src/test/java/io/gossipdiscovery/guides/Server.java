@@ -4,7 +4,7 @@ import static io.gossipdiscovery.guides.Network.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.network.ChildProcess;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import java.util.List;
 import java.util.function.Consumer;

@@ -3,7 +3,7 @@ package io.gossipdiscovery.publishing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.network.ChildProcess;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import java.io.IOException;
 import java.net.URI;

@@ -2,7 +2,7 @@ package io.gossipdiscovery.publishing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.network.ChildProcess;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.network;
 
+import io.gossipdiscovery.processes.ChildProcess;
+
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -96,7 +98,7 @@ public final class Faults {
     }
 
     private String nft(String commands) {
-        return namespace.runOrFail(commands + "\n", List.of(Shell.tool("nft"), "-f", "-"));
+        return namespace.runOrFail(commands + "\n", List.of(ChildProcess.tool("nft"), "-f", "-"));
     }
 
     private static String set(Collection<Integer> nodes) {

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.network;
 
+import io.gossipdiscovery.processes.ChildProcess;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,10 +38,10 @@ public final class Namespace implements AutoCloseable {
             delete table ip example
             """;
 
-    private final Process keeper;
+    private final ChildProcess keeper;
     private final boolean hasUserNamespace;
 
-    private Namespace(Process keeper, boolean hasUserNamespace) {
+    private Namespace(ChildProcess keeper, boolean hasUserNamespace) {
         this.keeper = keeper;
         this.hasUserNamespace = hasUserNamespace;
     }
@@ -51,7 +53,7 @@ public final class Namespace implements AutoCloseable {
     public static Optional<String> missing() {
         List<String> tools =
                 Stream.of("unshare", "nsenter", "ip", "nft")
-                        .filter(tool -> Shell.find(tool).isEmpty())
+                        .filter(tool -> ChildProcess.find(tool).isEmpty())
                         .toList();
         if (!tools.isEmpty()) {
             return Optional.of(
@@ -59,7 +61,7 @@ public final class Namespace implements AutoCloseable {
                             + " not installed (Debian packages: util-linux, iproute2, nftables)");
         }
         try (Namespace namespace = open()) {
-            namespace.runOrFail(EXAMPLE_RULES, List.of(Shell.tool("nft"), "-f", "-"));
+            namespace.runOrFail(EXAMPLE_RULES, List.of(ChildProcess.tool("nft"), "-f", "-"));
             return Optional.empty();
         } catch (IllegalStateException e) {
             return Optional.of(String.valueOf(e.getMessage()));
@@ -74,21 +76,16 @@ public final class Namespace implements AutoCloseable {
     public static Namespace open() {
         List<String> errors = new ArrayList<>();
         for (boolean hasUserNamespace : new boolean[] {false, true}) {
-            List<String> command = new ArrayList<>(List.of(Shell.tool("unshare"), "--net"));
+            List<String> command = new ArrayList<>(List.of(ChildProcess.tool("unshare"), "--net"));
             if (hasUserNamespace) {
                 command.addAll(List.of("--user", "--map-root-user"));
             }
             command.addAll(List.of("sh", "-c", "echo " + READY + "; exec cat >/dev/null"));
             try {
-                Process keeper = new ProcessBuilder(command).redirectErrorStream(true).start();
-                String answer = keeper.inputReader().readLine();
-                if (READY.equals(answer)) {
-                    return new Namespace(keeper, hasUserNamespace).startLoopback();
-                }
-                errors.add(answer);
-                keeper.destroyForcibly();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
+                return new Namespace(ChildProcess.startAndAwait(command, READY), hasUserNamespace)
+                        .startLoopback();
+            } catch (IllegalStateException e) {
+                errors.add(String.valueOf(e.getMessage()));
             }
         }
         throw new IllegalStateException("Cannot create a network namespace: " + errors);
@@ -98,21 +95,13 @@ public final class Namespace implements AutoCloseable {
     public Namespace openNeighbor() {
         List<String> command =
                 List.of(
-                        Shell.tool("unshare"),
+                        ChildProcess.tool("unshare"),
                         "--net",
                         "sh",
                         "-c",
                         "echo " + READY + "; exec cat >/dev/null");
-        try {
-            Process other = new ProcessBuilder(inside(command)).redirectErrorStream(true).start();
-            String answer = other.inputReader().readLine();
-            if (!READY.equals(answer)) {
-                throw new IllegalStateException("Cannot create a network namespace: " + answer);
-            }
-            return new Namespace(other, hasUserNamespace).startLoopback();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new Namespace(ChildProcess.startAndAwait(inside(command), READY), hasUserNamespace)
+                .startLoopback();
     }
 
     /** Returns the process id by which the command {@code ip} knows this namespace. */
@@ -122,13 +111,13 @@ public final class Namespace implements AutoCloseable {
 
     private Namespace startLoopback() {
         String mtu = Integer.toString(MTU_BYTES);
-        runOrFail("", List.of(Shell.tool("ip"), "link", "set", "lo", "mtu", mtu, "up"));
+        runOrFail("", List.of(ChildProcess.tool("ip"), "link", "set", "lo", "mtu", mtu, "up"));
         return this;
     }
 
     /** Returns the command that runs another one in this namespace, with the same process id. */
     public List<String> inside(List<String> command) {
-        List<String> all = new ArrayList<>(List.of(Shell.tool("nsenter"), "--net"));
+        List<String> all = new ArrayList<>(List.of(ChildProcess.tool("nsenter"), "--net"));
         all.addAll(List.of("--target", Long.toString(keeper.pid())));
         if (hasUserNamespace) {
             all.addAll(List.of("--user", "--preserve-credentials"));
@@ -140,7 +129,7 @@ public final class Namespace implements AutoCloseable {
 
     /** Runs a command in this namespace, and returns its output. */
     public String runOrFail(String input, List<String> command) {
-        return Shell.runOrFail(input, inside(command));
+        return ChildProcess.runOrFail(input, inside(command));
     }
 
     /** Returns the traffic on loopback since the namespace was created. */
@@ -183,6 +172,6 @@ public final class Namespace implements AutoCloseable {
 
     @Override
     public void close() {
-        keeper.destroyForcibly();
+        keeper.kill();
     }
 }

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.network;
 
 import io.gossipdiscovery.network.Event.Kind;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.network.sites.Sites;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -232,7 +233,7 @@ class AddressChoiceIT {
         RealCluster.await(
                 "the peer calls web at " + address,
                 () ->
-                        Shell.run("", services)
+                        ChildProcess.run("", services)
                                 .output()
                                 .lines()
                                 .anyMatch(
@@ -240,11 +241,12 @@ class AddressChoiceIT {
                                                 it.startsWith("web")
                                                         && it.split(" +")[2].equals(address)
                                                         && it.endsWith("yes")),
-                () -> Shell.run("", services).output() + log);
+                () -> ChildProcess.run("", services).output() + log);
     }
 
     private static void ip(Namespace namespace, String... commands) {
         namespace.runOrFail(
-                String.join("\n", commands) + "\n", List.of(Shell.tool("ip"), "-batch", "-"));
+                String.join("\n", commands) + "\n",
+                List.of(ChildProcess.tool("ip"), "-batch", "-"));
     }
 }

@@ -5,6 +5,7 @@ import static io.gossipdiscovery.network.TestCluster.NODES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.Event.Kind;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.network;
 
 import io.gossipdiscovery.network.sites.Wan;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
@@ -46,7 +47,7 @@ public @interface RequiresNamespaces {
 
         private static Optional<String> missing(RequiresNamespaces needs) {
             return Stream.of(needs.programs())
-                    .filter(program -> Shell.find(program).isEmpty())
+                    .filter(program -> ChildProcess.find(program).isEmpty())
                     .map(program -> program + " not installed")
                     .findFirst()
                     .or(() -> needs.wires() ? Wan.missing() : Optional.empty());

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.platform;
 
+import io.gossipdiscovery.processes.ChildProcess;
+
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
@@ -11,7 +13,8 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param script does what {@code kubectl} cannot, see the README of this module
  */
-record Cluster(Command kubectl, Command script, @Nullable Lab lab) implements AutoCloseable {
+record Cluster(Command kubectl, Command script, @Nullable ChildProcess lab)
+        implements AutoCloseable {
     private static final Command LAB = Lab.script("kubernetes");
 
     /** Skips the current test if there is no cluster, and the lab cannot run either. */
@@ -59,7 +62,7 @@ record Cluster(Command kubectl, Command script, @Nullable Lab lab) implements Au
     private static Cluster startLab() {
         // The image is built while the lab starts.
         CompletableFuture<String> archive = Image.archive();
-        Lab lab = Lab.start(LAB, System.getProperty("platform.family", "ipv4"));
+        ChildProcess lab = Lab.start(LAB, System.getProperty("platform.family", "ipv4"));
         archive.join();
         return new Cluster(LAB.with("run", "kubectl"), LAB, lab);
     }
@@ -67,7 +70,7 @@ record Cluster(Command kubectl, Command script, @Nullable Lab lab) implements Au
     @Override
     public void close() {
         if (lab != null) {
-            lab.close();
+            lab.end();
         }
     }
 }

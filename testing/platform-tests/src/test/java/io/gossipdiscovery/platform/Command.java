@@ -1,19 +1,13 @@
 package io.gossipdiscovery.platform;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
+import io.gossipdiscovery.processes.ChildProcess;
+
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A program with its first arguments. */
 record Command(List<String> words) {
-    /** A program that runs longer is ended. The tests' own limits are shorter. */
-    private static final int LIMIT_MINUTES = 10;
 
     static Command of(String... words) {
         return new Command(List.of(words));
@@ -34,25 +28,13 @@ record Command(List<String> words) {
 
     String runWithInput(String input) {
         try {
-            Process process = new ProcessBuilder(words).start();
-            CompletableFuture<String> output = read(process.getInputStream());
-            CompletableFuture<String> errors = read(process.getErrorStream());
-            try (OutputStream in = process.getOutputStream()) {
-                in.write(input.getBytes(StandardCharsets.UTF_8));
+            ChildProcess.Result result = ChildProcess.run(input, new ProcessBuilder(words));
+            if (result.exitCode() != 0) {
+                throw new Failure(this, result.errors());
             }
-            if (!process.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES)) {
-                process.destroyForcibly();
-                throw new Failure(this, "it did not end");
-            }
-            if (process.exitValue() != 0) {
-                throw new Failure(this, errors.join().strip());
-            }
-            return output.join().strip();
-        } catch (IOException e) {
+            return result.output();
+        } catch (UncheckedIOException e) {
             throw new Failure(this, e.toString());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Failure(this, "the test was interrupted");
         }
     }
 
@@ -63,18 +45,6 @@ record Command(List<String> words) {
         } catch (Failure e) {
             return e.getMessage();
         }
-    }
-
-    private static CompletableFuture<String> read(InputStream stream) {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    try (stream) {
-                        return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                },
-                task -> new Thread(task).start());
     }
 
     /** A program has failed. */

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.platform;
 
+import io.gossipdiscovery.processes.ChildProcess;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param program the command line for single containers
  * @param compose the command line of Compose
  */
-record Engine(Command host, String program, Command compose, @Nullable Lab lab)
+record Engine(Command host, String program, Command compose, @Nullable ChildProcess lab)
         implements AutoCloseable {
     private static final Command LAB = Lab.script("podman");
 
@@ -22,7 +24,7 @@ record Engine(Command host, String program, Command compose, @Nullable Lab lab)
             return new Engine(Command.of("env"), "docker", Command.of("docker", "compose"), null);
         }
         Lab.assumePossible(LAB);
-        Lab lab = Lab.start(LAB);
+        ChildProcess lab = Lab.start(LAB);
         LAB.run("load", Image.archive().join());
         return new Engine(LAB.with("run", "env"), "podman", Command.of("docker-compose"), lab);
     }
@@ -39,7 +41,7 @@ record Engine(Command host, String program, Command compose, @Nullable Lab lab)
     @Override
     public void close() {
         if (lab != null) {
-            lab.close();
+            lab.end();
         }
     }
 }

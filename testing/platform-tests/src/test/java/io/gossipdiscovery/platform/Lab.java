@@ -1,19 +1,14 @@
 package io.gossipdiscovery.platform;
 
+import io.gossipdiscovery.processes.ChildProcess;
+
 import org.junit.jupiter.api.Assumptions;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 
 /** A platform that a script in the directory {@code lab} runs on this machine. */
-final class Lab implements AutoCloseable {
-    private final Process process;
-
-    private Lab(Process process) {
-        this.process = process;
-    }
+final class Lab {
+    private Lab() {}
 
     static Command script(String name) {
         return Command.of(Path.of("lab", name).toAbsolutePath().toString());
@@ -30,32 +25,7 @@ final class Lab implements AutoCloseable {
     }
 
     /** Returns when the lab is ready. It ends at the latest with this JVM. */
-    static Lab start(Command script, String... arguments) {
-        try {
-            Process process =
-                    new ProcessBuilder(script.with("start").with(arguments).words())
-                            .redirectErrorStream(true)
-                            .start();
-            StringBuilder output = new StringBuilder();
-            for (String line; (line = process.inputReader().readLine()) != null; ) {
-                if (line.equals("ready")) {
-                    return new Lab(process);
-                }
-                output.append('\n').append(line);
-            }
-            throw new IllegalStateException("The lab did not start:" + output);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    @Override
-    public void close() {
-        try {
-            process.getOutputStream().close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        process.onExit().orTimeout(2, TimeUnit.MINUTES).join();
+    static ChildProcess start(Command script, String... arguments) {
+        return ChildProcess.startAndAwait(script.with("start").with(arguments).words(), "ready");
     }
 }

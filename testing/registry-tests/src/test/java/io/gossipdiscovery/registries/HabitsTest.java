@@ -1,6 +1,6 @@
 package io.gossipdiscovery.registries;
 
-import static io.gossipdiscovery.network.Ports.freePort;
+import static io.gossipdiscovery.processes.Ports.freePort;
 import static io.gossipdiscovery.registries.Application.operate;
 import static io.gossipdiscovery.registries.Application.port;
 import static io.gossipdiscovery.registries.Registry.EUREKA;
@@ -9,6 +9,8 @@ import static io.gossipdiscovery.registries.Servers.LIMIT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.processes.ChildProcess;
 
 import org.apache.catalina.startup.Tomcat;
 import org.junit.jupiter.api.AfterAll;
@@ -217,20 +219,19 @@ class HabitsTest {
     void theManagementPortIsPublishedAndWithGossipAlsoTheTlsThatItInherits() throws Exception {
         Path keys = folder.resolve("keys.p12");
         String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-        Process process =
-                new ProcessBuilder(
-                                keytool,
-                                "-genkeypair",
-                                "-keyalg",
-                                "EC",
-                                "-dname",
-                                "CN=localhost",
-                                "-storepass",
-                                "secret",
-                                "-keystore",
-                                keys.toString())
-                        .start();
-        assertThat(process.waitFor()).isZero();
+        ChildProcess.runOrFail(
+                "",
+                List.of(
+                        keytool,
+                        "-genkeypair",
+                        "-keyalg",
+                        "EC",
+                        "-dname",
+                        "CN=localhost",
+                        "-storepass",
+                        "secret",
+                        "-keystore",
+                        keys.toString()));
         int port = freePort();
 
         start(

@@ -1,12 +1,12 @@
 package io.gossipdiscovery.registries;
 
-import static io.gossipdiscovery.network.Ports.freePort;
+import static io.gossipdiscovery.processes.Ports.freePort;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.gossipdiscovery.network.ChildProcess;
+import io.gossipdiscovery.processes.ChildProcess;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.registries;
 
-import static io.gossipdiscovery.network.Ports.freePort;
+import static io.gossipdiscovery.processes.Ports.freePort;
 
 import static org.awaitility.Awaitility.await;
 
@@ -9,7 +9,7 @@ import com.netflix.eureka.registry.PeerAwareInstanceRegistry;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.network.ChildProcess;
+import io.gossipdiscovery.processes.ChildProcess;
 import io.gossipdiscovery.registries.clients.Programs;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;

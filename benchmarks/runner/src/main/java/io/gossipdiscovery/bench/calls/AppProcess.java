@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bench.calls;
 
-import io.gossipdiscovery.network.ChildProcess;
 import io.gossipdiscovery.network.RealCluster;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.gossipdiscovery.bench.calls;
 import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Durations;
 import io.gossipdiscovery.bench.report.Row;
-import io.gossipdiscovery.network.ChildProcess;
 import io.gossipdiscovery.network.RealCluster;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import java.time.Duration;
 import java.util.ArrayList;

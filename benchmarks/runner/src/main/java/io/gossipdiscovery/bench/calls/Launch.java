@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bench.calls;
 
-import io.gossipdiscovery.network.ChildProcess;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,11 +47,12 @@ public enum Launch {
                 : List.of("-XX:AOTMode=on", "-XX:AOTCache=" + archive, "-jar", jar.toString());
     }
 
-    private static Path extract(String name) throws IOException, InterruptedException {
+    private static Path extract(String name) {
         Path jar = AppProcess.jar(name);
         Path directory = jar.resolveSibling(name + "-extracted");
-        ProcessBuilder extract =
-                new ProcessBuilder(
+        ChildProcess.runOrFail(
+                "",
+                List.of(
                         ChildProcess.java(),
                         "-Djarmode=tools",
                         "-jar",
@@ -59,10 +60,7 @@ public enum Launch {
                         "extract",
                         "--force",
                         "--destination",
-                        directory.toString());
-        if (extract.inheritIO().start().waitFor() != 0) {
-            throw new IOException("Cannot extract " + jar);
-        }
+                        directory.toString()));
         return directory.resolve(jar.getFileName());
     }
 }

@@ -3,9 +3,9 @@ package io.gossipdiscovery.bench.cluster;
 import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Durations;
 import io.gossipdiscovery.bench.report.Row;
-import io.gossipdiscovery.network.ChildProcess;
 import io.gossipdiscovery.network.Namespace;
 import io.gossipdiscovery.network.RealCluster;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import java.time.Duration;
 import java.util.ArrayList;

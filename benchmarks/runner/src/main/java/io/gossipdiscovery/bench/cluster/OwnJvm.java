@@ -2,8 +2,8 @@ package io.gossipdiscovery.bench.cluster;
 
 import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Row;
-import io.gossipdiscovery.network.ChildProcess;
 import io.gossipdiscovery.network.Namespace;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import java.io.BufferedReader;
 import java.io.IOException;

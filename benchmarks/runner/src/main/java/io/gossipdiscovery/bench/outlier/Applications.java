@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bench.outlier;
 
-import static io.gossipdiscovery.network.Ports.freePort;
+import static io.gossipdiscovery.processes.Ports.freePort;
 
 import io.gossipdiscovery.bench.calls.AppProcess;
 

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.bench.outlier;
 
-import static io.gossipdiscovery.network.Ports.freePort;
+import static io.gossipdiscovery.processes.Ports.freePort;
 
-import io.gossipdiscovery.network.ChildProcess;
 import io.gossipdiscovery.network.RealCluster;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import java.io.IOException;
 import java.net.Socket;

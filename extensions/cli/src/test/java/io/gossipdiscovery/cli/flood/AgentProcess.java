@@ -1,10 +1,10 @@
 package io.gossipdiscovery.cli.flood;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.contentOf;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -43,14 +43,12 @@ final class AgentProcess implements AutoCloseable {
         }
     }
 
-    final Process process;
+    final ChildProcess process;
     final Path linkKey;
-    private final Path log;
     private final Map<Port, InetSocketAddress> addresses = new EnumMap<>(Port.class);
 
     AgentProcess(Path folder, String heap, Address seed, ExportingSite... sites)
             throws IOException {
-        log = folder.resolve("log");
         linkKey = Files.writeString(folder.resolve("link-key"), "E".repeat(43) + "=");
         Files.writeString(folder.resolve("key"), CLUSTER_KEY);
         Files.write(folder.resolve("tokens"), List.of(GOOD_TOKEN, BAD_TOKEN));
@@ -63,10 +61,7 @@ final class AgentProcess implements AutoCloseable {
         List<String> command =
                 new ArrayList<>(
                         List.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                                 heap,
-                                "-XX:+UseSerialGC",
-                                "-XX:TieredStopAtLevel=1",
                                 "-jar",
                                 Path.of("target/gossip.jar").toAbsolutePath().toString()));
         command.addAll(List.of(arguments.split("\\s+")));
@@ -74,11 +69,9 @@ final class AgentProcess implements AutoCloseable {
             command.addAll(site.agentOptions());
         }
         process =
-                new ProcessBuilder(command)
-                        .directory(folder.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile())
-                        .start();
+                ChildProcess.start(
+                        ChildProcess.jvm(command).directory(folder.toFile()),
+                        folder.resolve("log"));
         await().atMost(Witness.LIMIT)
                 .untilAsserted(() -> assertThat(log()).contains("prometheus at"));
         for (Port port : Port.values()) {
@@ -94,7 +87,7 @@ final class AgentProcess implements AutoCloseable {
     }
 
     String log() {
-        return contentOf(log.toFile());
+        return process.output();
     }
 
     record Answer(int status, String text) {}
@@ -125,6 +118,6 @@ final class AgentProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        process.close();
     }
 }

@@ -118,10 +118,7 @@ class FloodIT {
         register(member, "stock", "10.1.", 190, escaped);
 
         assertThatIOException().isThrownBy(() -> awaitListed("stock", 190));
-        assertThat(agent.process.onExit())
-                .succeedsWithin(Witness.LIMIT)
-                .extracting(Process::exitValue)
-                .isEqualTo(3);
+        assertThat(agent.process.awaitEnd()).isEqualTo(3);
     }
 
     private static void register(

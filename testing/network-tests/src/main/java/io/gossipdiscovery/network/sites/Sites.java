@@ -1,7 +1,6 @@
 package io.gossipdiscovery.network.sites;
 
-import io.gossipdiscovery.network.ChildProcess;
-import io.gossipdiscovery.network.Shell;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -204,8 +203,8 @@ public final class Sites implements AutoCloseable {
     }
 
     /** Runs the command line in a site, and waits for its end. */
-    public Shell.Result gossip(String site, String... arguments) {
-        return Shell.run("", wan.namespace(site).inside(gossipCommand(site, arguments)));
+    public ChildProcess.Result gossip(String site, String... arguments) {
+        return ChildProcess.run("", wan.namespace(site).inside(gossipCommand(site, arguments)));
     }
 
     public void awaitStarted() {

@@ -1,9 +1,8 @@
 package io.gossipdiscovery.network.sites;
 
-import io.gossipdiscovery.network.ChildProcess;
 import io.gossipdiscovery.network.Namespace;
 import io.gossipdiscovery.network.RealCluster;
-import io.gossipdiscovery.network.Shell;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +67,8 @@ public final class Wan implements AutoCloseable {
 
     /** Returns what this machine lacks for wires, beyond what {@link Namespace#missing} says. */
     public static Optional<String> missing() {
-        if (Stream.of("wirefilter", "dpipe", "vde_plug").anyMatch(it -> Shell.find(it).isEmpty())) {
+        if (Stream.of("wirefilter", "dpipe", "vde_plug")
+                .anyMatch(it -> ChildProcess.find(it).isEmpty())) {
             return Optional.of(
                     "wirefilter, dpipe or vde_plug not installed"
                             + " (Debian packages: vde-wirefilter, vdeplug)");
@@ -94,12 +94,14 @@ public final class Wan implements AutoCloseable {
     private void addWire(String one, String other) {
         addDevice(one, other);
         addDevice(other, one);
-        List<String> command = new ArrayList<>(List.of(Shell.tool("dpipe")));
+        List<String> command = new ArrayList<>(List.of(ChildProcess.tool("dpipe")));
         command.addAll(
-                namespace(one).inside(List.of(Shell.tool("vde_plug"), "tap://" + to(other))));
-        command.addAll(List.of("=", Shell.tool("wirefilter"), "-d", DELAY_MILLIS, "="));
+                namespace(one)
+                        .inside(List.of(ChildProcess.tool("vde_plug"), "tap://" + to(other))));
+        command.addAll(List.of("=", ChildProcess.tool("wirefilter"), "-d", DELAY_MILLIS, "="));
         command.addAll(
-                namespace(other).inside(List.of(Shell.tool("vde_plug"), "tap://" + to(one))));
+                namespace(other)
+                        .inside(List.of(ChildProcess.tool("vde_plug"), "tap://" + to(one))));
         StringBuffer output = new StringBuffer();
         wires.add(ChildProcess.startGuarded(command, output::append));
         RealCluster.await(
@@ -173,11 +175,12 @@ public final class Wan implements AutoCloseable {
 
     /** Runs commands of nftables in a site. */
     public void nft(String site, String commands) {
-        namespace(site).runOrFail(commands + "\n", List.of(Shell.tool("nft"), "-f", "-"));
+        namespace(site).runOrFail(commands + "\n", List.of(ChildProcess.tool("nft"), "-f", "-"));
     }
 
     private String ip(String site, String commands) {
-        return namespace(site).runOrFail(commands + "\n", List.of(Shell.tool("ip"), "-batch", "-"));
+        return namespace(site)
+                .runOrFail(commands + "\n", List.of(ChildProcess.tool("ip"), "-batch", "-"));
     }
 
     @Override

@@ -5,9 +5,9 @@ import static io.gossipdiscovery.network.sites.Fact.listed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.network.ChildProcess;
 import io.gossipdiscovery.network.RealCluster;
 import io.gossipdiscovery.network.RequiresNamespaces;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -7,11 +7,10 @@ import static io.gossipdiscovery.network.sites.Fact.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.network.ChildProcess;
 import io.gossipdiscovery.network.GuidePage;
 import io.gossipdiscovery.network.RealCluster;
 import io.gossipdiscovery.network.RequiresNamespaces;
-import io.gossipdiscovery.network.Shell;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import org.junit.jupiter.api.Test;
 
@@ -210,8 +209,9 @@ class IngressIT {
         GuidePage page = new GuidePage("sites.md", IngressIT.class);
         String commands = page.block("openssl req").text();
         page.assertAllBlocksUsed();
-        Shell.Result result =
-                Shell.run("", List.of("sh", "-ec", "cd " + sites.directory() + "\n" + commands));
+        ChildProcess.Result result =
+                ChildProcess.run(
+                        "", List.of("sh", "-ec", "cd " + sites.directory() + "\n" + commands));
         assertThat(result.exitCode()).as(result.output()).isZero();
     }
 
@@ -221,7 +221,7 @@ class IngressIT {
                 sites.write(site + ".conf", NGINX.formatted(site, sites.hosts(site, FRONT), host));
         List<String> command =
                 List.of(
-                        Shell.tool("nginx"),
+                        ChildProcess.tool("nginx"),
                         "-p",
                         sites.directory() + "/",
                         "-e",

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.RealCluster;
 import io.gossipdiscovery.network.RequiresNamespaces;
-import io.gossipdiscovery.network.Shell;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -123,13 +123,13 @@ class LinkFaultIT {
 
     private static void assertHealthy(Sites sites) {
         sites.await("eu", problems("us"), "");
-        Shell.Result answer = sites.gossip("eu", "sites");
+        ChildProcess.Result answer = sites.gossip("eu", "sites");
         assertThat(answer.exitCode()).as(answer.output()).isZero();
     }
 
     private static void assertReported(Sites sites, String problem) {
         sites.awaitThat("eu", problems("us"), it -> it.contains(problem));
-        Shell.Result answer = sites.gossip("eu", "sites");
+        ChildProcess.Result answer = sites.gossip("eu", "sites");
         assertThat(answer.output()).contains("linked", problem);
         assertThat(answer.exitCode()).as(answer.output()).isOne();
     }

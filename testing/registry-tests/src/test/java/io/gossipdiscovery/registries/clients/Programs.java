@@ -3,7 +3,7 @@ package io.gossipdiscovery.registries.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import io.gossipdiscovery.network.ChildProcess;
+import io.gossipdiscovery.processes.ChildProcess;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,19 +44,16 @@ public final class Programs {
         }
         try {
             return ChildProcess.start(builder, log);
-        } catch (IOException e) {
+        } catch (UncheckedIOException e) {
             return abort("needs the program " + builder.command().get(0) + ": " + e.getMessage());
         }
     }
 
     public static ChildProcess java(
             String name, String classPath, Class<?> main, Collection<String> arguments) {
-        List<String> command = new ArrayList<>();
-        command.add(ChildProcess.java());
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx128m"));
-        command.addAll(List.of("-cp", classPath, main.getName()));
-        command.addAll(arguments);
-        return start(name, command);
+        List<String> all = new ArrayList<>(List.of("-cp", classPath, main.getName()));
+        all.addAll(arguments);
+        return start(name, ChildProcess.jvm(all));
     }
 
     /** Runs a program to its end, which must be a success, and returns its output. */

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.registries.readers;
 
-import static io.gossipdiscovery.network.Ports.freePort;
+import static io.gossipdiscovery.processes.Ports.freePort;
 import static io.gossipdiscovery.registries.readers.Shop.FIRST;
 import static io.gossipdiscovery.registries.readers.Shop.SECOND;
 
@@ -17,7 +17,7 @@ import io.gossipdiscovery.internal.report.PrometheusTargets;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.network.ChildProcess;
+import io.gossipdiscovery.processes.ChildProcess;
 import io.gossipdiscovery.registries.clients.Programs;
 
 import org.junit.jupiter.api.AfterEach;

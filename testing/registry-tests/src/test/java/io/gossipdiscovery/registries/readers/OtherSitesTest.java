@@ -1,6 +1,6 @@
 package io.gossipdiscovery.registries.readers;
 
-import static io.gossipdiscovery.network.Ports.freePort;
+import static io.gossipdiscovery.processes.Ports.freePort;
 import static io.gossipdiscovery.registries.readers.Shop.FIRST;
 import static io.gossipdiscovery.registries.readers.Shop.SECOND;
 
@@ -12,7 +12,7 @@ import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
-import io.gossipdiscovery.network.ChildProcess;
+import io.gossipdiscovery.processes.ChildProcess;
 import io.gossipdiscovery.registries.clients.Programs;
 import io.gossipdiscovery.registries.clients.SpringLine;
 

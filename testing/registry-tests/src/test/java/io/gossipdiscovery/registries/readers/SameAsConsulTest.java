@@ -1,6 +1,6 @@
 package io.gossipdiscovery.registries.readers;
 
-import static io.gossipdiscovery.network.Ports.freePort;
+import static io.gossipdiscovery.processes.Ports.freePort;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -10,7 +10,7 @@ import com.google.gson.JsonParser;
 
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.network.ChildProcess;
+import io.gossipdiscovery.processes.ChildProcess;
 import io.gossipdiscovery.registries.clients.Programs;
 
 import org.junit.jupiter.api.AfterAll;

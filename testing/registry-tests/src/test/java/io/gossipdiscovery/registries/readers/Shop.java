@@ -1,6 +1,6 @@
 package io.gossipdiscovery.registries.readers;
 
-import static io.gossipdiscovery.network.Ports.freePort;
+import static io.gossipdiscovery.processes.Ports.freePort;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

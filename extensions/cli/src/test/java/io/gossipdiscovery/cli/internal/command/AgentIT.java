@@ -1,6 +1,7 @@
 package io.gossipdiscovery.cli.internal.command;
 
 import static io.gossipdiscovery.cli.internal.command.TestCluster.await;
+import static io.gossipdiscovery.processes.Ports.freePort;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +9,7 @@ import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.processes.ChildProcess;
 import io.gossipdiscovery.sites.internal.LinkNode;
 import io.gossipdiscovery.sites.internal.link.SiteSettings;
 
@@ -41,20 +43,12 @@ class AgentIT {
     private final int port = freePort();
 
     @TempDir private Path folder;
-    private Process gossip;
+    private ChildProcess gossip;
 
     @AfterEach
     void stop() {
-        gossip.destroyForcibly();
+        gossip.close();
         cluster.close();
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = listen(0)) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
     }
 
     private static ServerSocket listen(int port) throws IOException {
@@ -63,20 +57,14 @@ class AgentIT {
 
     private void start(String options, String... lastArguments) throws IOException {
         List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-jar", "target/gossip.jar"));
+        command.addAll(List.of("-jar", "target/gossip.jar"));
         command.addAll(List.of(cluster.withSeed((options + " --bind-port 0").split(" "))));
         command.addAll(List.of(lastArguments));
-        ProcessBuilder builder =
-                new ProcessBuilder(command).redirectError(folder.resolve("log").toFile());
+        ProcessBuilder builder = ChildProcess.jvm(command);
         builder.environment().put(Gossip.KEY_VARIABLE, KEY);
         // The JVM would print these options to the log.
         builder.environment().remove("JAVA_TOOL_OPTIONS");
-        gossip = builder.start();
-    }
-
-    private void signal(String name) throws Exception {
-        new ProcessBuilder("sh", "-c", "kill -s " + name + " " + gossip.pid()).start().waitFor();
+        gossip = ChildProcess.start(builder, folder.resolve("log"));
     }
 
     private Instance awaitStatus(InstanceStatus status) {
@@ -96,9 +84,9 @@ class AgentIT {
         start("agent --consul 0 --dns 0 --zone a --service db=127.0.0.1:5432 --no-probe");
         await(() -> caller.select("db").instances().size() == 1);
 
-        signal("TERM");
+        gossip.terminate();
 
-        assertThat(gossip.waitFor()).isZero();
+        assertThat(gossip.awaitEnd()).isZero();
         awaitLeft();
         await(() -> caller.catalog().all("db").stream().anyMatch(entry -> !entry.isRegistered()));
         assertThat(folder.resolve("log"))
@@ -149,12 +137,12 @@ class AgentIT {
             assertThat(awaitStatus(InstanceStatus.UP).metadata())
                     .isEqualTo(Map.of("tag.0", "a,b", "tag.1", "c", "k", "v", "zone", "z"));
 
-            signal("TERM");
+            gossip.terminate();
             awaitStatus(InstanceStatus.DRAINING);
             assertThat(gossip.isAlive()).isTrue();
 
-            signal("TERM");
-            assertThat(gossip.waitFor()).isZero();
+            gossip.terminate();
+            assertThat(gossip.awaitEnd()).isZero();
             awaitLeft();
             assertThat(caller.catalog().all("orders")).isEmpty();
         }

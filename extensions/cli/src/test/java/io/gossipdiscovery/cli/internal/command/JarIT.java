@@ -2,6 +2,8 @@ package io.gossipdiscovery.cli.internal.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.processes.ChildProcess;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,24 +30,20 @@ class JarIT {
 
     @ParameterizedTest
     @CsvSource({"members, stock", "settings, probe.interval"})
-    void theJarReadsAClusterByItself(String verb, String expected)
-            throws IOException, InterruptedException {
+    void theJarReadsAClusterByItself(String verb, String expected) {
         try (TestCluster cluster = new TestCluster("")) {
             cluster.start("stock", "1.0");
             List<String> command = new ArrayList<>();
-            command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
             command.addAll(List.of("-jar", JAR.toString()));
             command.addAll(List.of(cluster.withSeed(verb, "--json")));
 
-            ProcessBuilder java = new ProcessBuilder(command).redirectErrorStream(true);
+            ProcessBuilder java = ChildProcess.jvm(command).redirectErrorStream(true);
             // The JVM would print these options in front of the output.
             java.environment().remove("JAVA_TOOL_OPTIONS");
-            Process process = java.start();
-            String output =
-                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            ChildProcess.Result result = ChildProcess.run("", java);
 
-            assertThat(process.waitFor()).as(output).isZero();
-            assertThat(output).contains(expected).hasLineCount(1);
+            assertThat(result.exitCode()).as(result.output()).isZero();
+            assertThat(result.output()).contains(expected).hasLineCount(1);
         }
     }
 

@@ -1,4 +1,4 @@
-package io.gossipdiscovery.network;
+package io.gossipdiscovery.processes;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
