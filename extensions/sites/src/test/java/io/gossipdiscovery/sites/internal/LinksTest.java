@@ -246,7 +246,9 @@ class LinksTest {
         eu.register(instance("payments", 1));
 
         awaitProblem(
-                eu, "us", "us has addresses that this site uses too (set address there): orders");
+                eu,
+                "us",
+                "us has addresses that this site uses too (set --site-address there): orders");
         assertThat(ids(eu, "orders--us")).containsExactly("orders-2");
     }
 

@@ -88,7 +88,7 @@ final class ImportValidator {
         List<String> problems = new ArrayList<>();
         if (!taken.isEmpty()) {
             problems.add(
-                    "%s has addresses that this site uses too (set address there): %s"
+                    "%s has addresses that this site uses too (set --site-address there): %s"
                             .formatted(link.site(), String.join(", ", taken)));
         }
         if (!forbidden.isEmpty()) {

@@ -101,9 +101,9 @@ class ImportValidatorTest {
         Instance neighbour = ORDERS.withHost("10.0.0.1").withPort(82);
 
         assertThat(check(neighbour).problems()).isEmpty();
-        assertLeftOut(neighbour.withPort(80), "set address");
-        assertLeftOut(neighbour.withPort(81), "set address");
-        assertLeftOut(neighbour.withPort(80).withHost("::ffff:a00:1"), "set address");
-        assertLeftOut(neighbour.withMetadata(Map.of("gRPC_port", "080")), "set address");
+        assertLeftOut(neighbour.withPort(80), "set --site-address");
+        assertLeftOut(neighbour.withPort(81), "set --site-address");
+        assertLeftOut(neighbour.withPort(80).withHost("::ffff:a00:1"), "set --site-address");
+        assertLeftOut(neighbour.withMetadata(Map.of("gRPC_port", "080")), "set --site-address");
     }
 }
