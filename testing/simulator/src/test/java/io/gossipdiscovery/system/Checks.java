@@ -7,10 +7,12 @@ import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.catalog.UnconfirmedInstances;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
+import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
+import io.gossipdiscovery.sim.runtime.SimAddresses;
 import io.gossipdiscovery.system.Faults.Scope;
 
 import org.jspecify.annotations.Nullable;
@@ -242,8 +244,9 @@ final class Checks {
     }
 
     /**
-     * A stated exception from rule 1: all link nodes of another site have started during a fault of
-     * gossip, and have found other instances of their site, but not this one.
+     * A stated exception from rule 1: all link nodes of another site have started during a fault
+     * that keeps them from gossiping with an instance, and have found other instances of their
+     * site, but not this one.
      */
     private boolean isHiddenFromNewLinkNodes(Program program) {
         if (program.site.equals(home.name) || !faults.isActive(Scope.GOSSIP)) {
@@ -252,11 +255,7 @@ final class Checks {
         SimSite site = Objects.requireNonNull(world.names.get(program.site));
         List<SimLinkNode> serving =
                 site.linkNodes.stream().filter(it -> it.process.isServing()).toList();
-        return serving.stream()
-                        .allMatch(
-                                it ->
-                                        faults.hasLasted(Scope.GOSSIP, world.since(it.startedAt))
-                                                && !lists(it, program))
+        return serving.stream().allMatch(it -> hasNeverReached(it, program))
                 && serving.stream()
                         .anyMatch(
                                 it ->
@@ -264,8 +263,12 @@ final class Checks {
                                                 && !it.process.catalog().services().isEmpty());
     }
 
-    private boolean lists(SimLinkNode node, Program program) {
-        return programsOf(node.process.catalog().all(program.service())).contains(program);
+    private boolean hasNeverReached(SimLinkNode node, Program program) {
+        Address address = Address.of(program.host(), node.process.self().address().port());
+        int provider = SimAddresses.node(address, SimAddresses.MAX_NODES);
+        return faults.hasLasted(Scope.GOSSIP, world.since(node.startedAt))
+                && !world.cluster.network().isOpen(node.process.index, provider)
+                && !programsOf(node.process.catalog().all(program.service())).contains(program);
     }
 
     /** An exemption: an address is reused between two checks, so that none found it closed. */

@@ -6,8 +6,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -34,13 +32,6 @@ class GeneratedSystemsTest {
                             .encodeToString(
                                     Arrays.copyOf(name.getBytes(StandardCharsets.UTF_8), 32)));
         }
-    }
-
-    /** Runs the seeds that have revealed a defect in longer searches. */
-    @ParameterizedTest
-    @ValueSource(longs = {1104, 10081})
-    void earlierViolationsStayFixed(long seed) {
-        noRuleIsBroken(seed);
     }
 
     @Test

@@ -32,6 +32,7 @@ final class SimSite {
     /** The time for which a stopping instance drains. */
     private static final Duration DRAIN = Duration.ofSeconds(2);
 
+    private static final long AGENT_CHECK_MILLIS = 1000;
     private static final Duration SEED_LOOK_UP = Duration.ofSeconds(30);
 
     final String name;
@@ -130,17 +131,33 @@ final class SimSite {
         return program;
     }
 
-    /** Starts an agent that registers all external programs of the site. */
+    /** Starts an agent that registers the external programs of the site while they run. */
     void startAgent() {
         NodeProcess agent = start(List.of());
         for (Program it : external) {
-            agent.register(
-                    it.service().equals(NOT_PROBED)
-                            ? it.instance.withMetadata(Instance.PROBE, "false")
-                            : it.instance,
-                    ExternalState.ELSEWHERE);
+            if (it.isRunning()) {
+                agent.register(
+                        it.service().equals(NOT_PROBED)
+                                ? it.instance.withMetadata(Instance.PROBE, "false")
+                                : it.instance,
+                        ExternalState.ELSEWHERE);
+            }
         }
+        agent.every(
+                AGENT_CHECK_MILLIS,
+                () ->
+                        external.stream()
+                                .filter(it -> !it.isRunning())
+                                .forEach(it -> giveUp(agent, it.instance)));
         agents.add(agent);
+    }
+
+    /** Reports an instance as unreachable and then releases it, as a real agent does. */
+    private static void giveUp(NodeProcess agent, Instance instance) {
+        if (agent.get(instance.key()).isPresent()) {
+            agent.register(instance, ExternalState.UNREACHABLE);
+            agent.schedule(2 * AGENT_CHECK_MILLIS, () -> agent.release(instance.key()));
+        }
     }
 
     void startCaller(List<String> services) {

@@ -86,6 +86,15 @@ final class SystemRun {
         faults.startPartition(hidden, LONGEST_SHORT_FAULT);
         runFor(LONGEST_SHORT_FAULT.dividedBy(2));
         old.forEach(site::startLike);
+        runFor(WARM_UP);
+        if (!home.callers
+                .get(0)
+                .select(ServiceName.inSite(SimSite.LEDGER, "us"))
+                .entries()
+                .isEmpty()) {
+            throw world.violation(
+                    "No instance was lost, so the checks need no exception for this case");
+        }
         runFor(LONGEST_SHORT_FAULT);
         checks.checkHealed();
     }
@@ -230,12 +239,21 @@ final class SystemRun {
     }
 
     /**
-     * Ends one instance. Another one takes its place, and sometimes a stranger takes its address.
+     * Ends one instance. If it has a node, another one takes its place, and sometimes a stranger
+     * takes its address.
      */
     private void endAnInstance() {
         SimSite site =
                 world.random.nextBoolean() ? home : world.pick(List.copyOf(world.names.values()));
         int way = world.random.nextInt(3);
+        List<Program> external = site.running(SimSite.LEGACY);
+        if (external.size() > 1 && world.random.nextBoolean()) {
+            Program ended = world.pick(external);
+            ended.end(world.now(), way == 1);
+            world.tell(ended + (way == 1 ? " crashes" : " is killed"));
+            checks.disturbedAt = world.now();
+            return;
+        }
         List<NodeProcess> providers =
                 site.providers.keySet().stream().filter(NodeProcess::isServing).toList();
         if (!faults.canReplace(site, 1) || providers.isEmpty()) {
