@@ -4,7 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
-  # These three also run the checks before a release, see RELEASING.md.
+  # These three also run the checks before a release, unless the caller asks for the search. See RELEASING.md.
   schedule:
     - cron: '17 3 * * 1'
   workflow_dispatch:

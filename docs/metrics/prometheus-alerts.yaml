@@ -101,8 +101,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ or $labels.gossip_application $labels.job }} at {{ $labels.instance }} can be used without a key or a token"
-          description: "Everybody who reaches its port can redirect calls. Set gossip.discovery.security.key, remove 'plain' from the keys, and give an open bridge a token file."
+          summary: "{{ or $labels.gossip_application $labels.job }} at {{ $labels.instance }} can be used without a key"
+          description: "Everybody who reaches its port can redirect calls. Set gossip.discovery.security.key, and remove 'plain' from the keys."
 
       - alert: GossipNodeSlow
         expr: increase(gossip_refutations_total[10m]) >= 3

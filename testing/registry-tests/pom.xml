@@ -92,18 +92,6 @@
             <type>pom</type>
             <scope>test</scope>
         </dependency>
-        <!-- For the classes of the bridge, before the build has made its jar. -->
-        <dependency>
-            <groupId>com.google.code.gson</groupId>
-            <artifactId>gson</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>dnsjava</groupId>
-            <artifactId>dnsjava</artifactId>
-            <version>${dnsjava.version}</version>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 
     <build>

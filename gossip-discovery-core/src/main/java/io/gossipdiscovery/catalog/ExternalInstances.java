@@ -85,8 +85,7 @@ public interface ExternalInstances {
 
     /**
      * Announces a problem of this node to all members, replacing the previous problem of the same
-     * kind. An unchanged problem is not sent again, so this method can be called periodically. It
-     * has no effect after the node has left.
+     * kind. An unchanged problem is not sent again. It has no effect after the node has left.
      *
      * @param detail as in {@link NodeProblem}, or empty if there is no such problem now. Each
      *     change is gossiped, so it should not contain numbers that change all the time

@@ -403,20 +403,20 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void clientsBehindOneProxyStayWhileAnotherBridgeTakesThemOver() {
-        List<Instance> clients =
+    void servicesBehindOneProxyStayWhileAnotherAgentTakesThemOver() {
+        List<Instance> services =
                 Stream.of("orders", "mail", "stock").map(instance(2)::withService).toList();
-        register(20, 1, ExternalState.ELSEWHERE, clients.subList(0, 2));
-        register(21, 1, ExternalState.ELSEWHERE, clients.subList(2, 3));
+        register(20, 1, ExternalState.ELSEWHERE, services.subList(0, 2));
+        register(21, 1, ExternalState.ELSEWHERE, services.subList(2, 3));
 
         stop(20);
-        register(21, 1, ExternalState.ELSEWHERE, clients.subList(1, 3));
+        register(21, 1, ExternalState.ELSEWHERE, services.subList(1, 3));
 
         assertThat(called()).containsExactly("2");
     }
 
     @Test
-    void theClientsOfARestartingBridgeKeepTheirCallsInThisSite() {
+    void theServicesOfARestartingAgentKeepTheirCallsInThisSite() {
         register(
                 10,
                 1,

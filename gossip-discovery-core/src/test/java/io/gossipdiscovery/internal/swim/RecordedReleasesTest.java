@@ -54,7 +54,7 @@ class RecordedReleasesTest {
     private static final String CLUSTER = "default";
     private static final String KEY = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
 
-    private static final NodeId BRIDGE = new NodeId(Address.parse("10.0.0.1:7946"), 1);
+    private static final NodeId AGENT = new NodeId(Address.parse("10.0.0.1:7946"), 1);
     private static final NodeId LEAVING = new NodeId(Address.parse("10.0.0.2:7946"), 2);
     private static final NodeId CRASHING = new NodeId(Address.parse("[2001:db8::3]:7946"), 3);
     private static final NodeId RECEIVER = new NodeId(Address.parse("10.0.0.4:7946"), 4);
@@ -98,7 +98,7 @@ class RecordedReleasesTest {
     @MethodSource("recordings")
     void aNodeUnderstandsWhatTheReleaseSent(Path recording) throws IOException {
         TestCluster alone = new TestCluster();
-        alone.start(RECEIVER, BRIDGE);
+        alone.start(RECEIVER, AGENT);
         Swim node = alone.node(RECEIVER);
 
         List<Message> messages = replay(recording, node);
@@ -155,7 +155,7 @@ class RecordedReleasesTest {
                         List.of(
                                 "# transport, sender, message, encrypted packet. See RecordedReleasesTest."));
         Map<Address, PacketCipher> ciphers = new HashMap<>();
-        TestCluster cluster = TestCluster.of(BRIDGE, LEAVING, CRASHING);
+        TestCluster cluster = TestCluster.of(AGENT, LEAVING, CRASHING);
         cluster.tap(
                 (transport, from, to, packet) -> {
                     if (to.equals(RECEIVER.address())) {
@@ -167,18 +167,18 @@ class RecordedReleasesTest {
                                         packet));
                     }
                 });
-        Swim bridge = cluster.node(BRIDGE);
+        Swim agent = cluster.node(AGENT);
 
         announce(cluster, new ExternalInstance(DEREGISTERED, ExternalState.ELSEWHERE, 1, false));
         cluster.run(5);
-        cluster.start(RECEIVER, BRIDGE);
+        cluster.start(RECEIVER, AGENT);
         cluster.run(3);
         ExternalInstance tombstone =
                 new ExternalInstance(DEREGISTERED, ExternalState.ELSEWHERE, 2, true);
         announce(cluster, tombstone);
         cluster.run(1);
         announce(cluster, tombstone, new NodeProblem(ProblemKind.BRIDGE_OPEN, "port 8500"));
-        bridge.publish(cluster.nowNanos(), "prices", new byte[] {42});
+        agent.publish(cluster.nowNanos(), "prices", new byte[] {42});
         cluster.crash(CRASHING);
         cluster.run(10);
         cluster.node(LEAVING).leave(cluster.nowNanos(), 0);
@@ -194,7 +194,7 @@ class RecordedReleasesTest {
                         changing,
                         new ExternalInstance(IMPORTED, ExternalState.ELSEWHERE, 1, false));
         RecordEncoder encoder = new RecordEncoder(new TreeMap<>());
-        cluster.node(BRIDGE)
+        cluster.node(AGENT)
                 .setRecords(
                         cluster.nowNanos(),
                         encoder.encode(List.of(OWN), external, List.of(LINK), List.of(problems)));

@@ -113,6 +113,8 @@ class RegisteredInstancesTest {
                 "ff02::1",
                 "fe80::1",
                 "FEBF::1",
+                "fd00:ec2::254",
+                "255.255.255.255",
                 "::ffff:127.0.0.1",
                 "::ffff:a9fe:a9fe",
                 "::127.0.0.1"

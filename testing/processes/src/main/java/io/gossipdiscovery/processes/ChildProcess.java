@@ -240,7 +240,9 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Sends SIGTERM. Returns the time just before. */
     public long terminate() {
-        return signal("TERM");
+        long before = System.nanoTime();
+        process.toHandle().destroy(); // unlike Process.destroy(), this leaves the output open
+        return before;
     }
 
     /**

@@ -96,7 +96,9 @@ class InstanceListMergerTest {
         gossip();
 
         assertThat(hosts(at("10.0.0.1", "a"))).containsExactly("10.0.0.1");
-        assertThat(hosts(at("10.0.0.1", null))).containsExactly("10.0.0.1");
+        assertThat(hosts(at("10.0.0.1", "a"), their(2, null))).containsExactly("host-2");
+        assertThat(hosts(at("10.0.0.1", null), their(2, null)))
+                .containsExactlyInAnyOrder("10.0.0.1", "host-2");
     }
 
     @Test

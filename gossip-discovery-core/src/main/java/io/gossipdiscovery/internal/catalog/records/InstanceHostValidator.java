@@ -4,10 +4,8 @@ import io.gossipdiscovery.internal.common.UrlParts;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 
-import java.net.IDN;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -26,27 +24,6 @@ public record InstanceHostValidator(Address owner, Address here) {
     private static final Pattern LOOPBACK_NAME =
             Pattern.compile(
                     "(?i)((.*\\.)?localhost|localhost[46]?(\\.localdomain[46]?)?|ip(6|v6)-(localhost|loopback))\\.?");
-
-    /**
-     * Matches an HTTP URL and captures its host: group 1 for a bracketed IPv6 address, and group 2
-     * otherwise. Backslashes before the path are rejected, because HTTP clients parse them
-     * differently.
-     */
-    private static final Pattern URL =
-            Pattern.compile(
-                    "(?i)https?://(?:[^/?#@\\\\]*@)?(?:\\[([^]]+)]|([^/?#@:\\\\]+))(?::\\d*)?(?:[/?#].*)?");
-
-    /**
-     * Matches a 12-character container id that happens to consist only of digits. It is allowed as
-     * a host name, because the number is too large to be parsed as an IPv4 address.
-     */
-    private static final Pattern CONTAINER_ID = Pattern.compile("[1-9]\\d{11}");
-
-    /**
-     * Matches a URL that is only an absolute path. A leading {@code //} or {@code /\} is rejected,
-     * because clients would read what follows as a host.
-     */
-    private static final Pattern PATH = Pattern.compile("/(?![/\\\\]).*");
 
     /**
      * Forbidden addresses that the general rules do not catch: the broadcast address, and the IPv6
@@ -74,33 +51,6 @@ public record InstanceHostValidator(Address owner, Address here) {
                                 isHost ? "host" : "metadata " + Instance.MANAGEMENT_ADDRESS,
                                 instance.service(),
                                 host));
-    }
-
-    /**
-     * Returns whether the node may use a URL. A plain path, such as {@code /health}, is accepted.
-     * Any other URL needs the scheme http or https, and a host that is valid and {@linkplain
-     * #allows allowed}.
-     */
-    public boolean allowsUrl(String url) {
-        Matcher parts = URL.matcher(url);
-        if (!parts.matches()) {
-            return PATH.matcher(url).matches();
-        }
-        try {
-            return parts.group(1) != null
-                    ? allows(parts.group(1))
-                    : allowsName(IDN.toASCII(parts.group(2)));
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
-    }
-
-    /**
-     * Validates the host name of a URL. Underscores and all-digit container ids are allowed,
-     * although {@link java.net.URI} rejects them, because container names often have these forms.
-     */
-    private boolean allowsName(String name) {
-        return CONTAINER_ID.matcher(name).matches() || allows(name.replace('_', 'x'));
     }
 
     /** Throws an {@link IllegalArgumentException} if the node must not use an instance. */

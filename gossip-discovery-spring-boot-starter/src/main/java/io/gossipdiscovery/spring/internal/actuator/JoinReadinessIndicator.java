@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
-import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
+import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;

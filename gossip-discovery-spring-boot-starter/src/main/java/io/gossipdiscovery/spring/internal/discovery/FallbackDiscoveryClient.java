@@ -22,8 +22,8 @@ public class FallbackDiscoveryClient extends GossipDiscoveryClient {
     /**
      * Creates the client.
      *
-     * @throws io.gossipdiscovery.spring.spi.InvalidGossipPropertyException if the template is
-     *     malformed
+     * @throws io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException if the
+     *     template is malformed
      */
     public FallbackDiscoveryClient(@Nullable String template) {
         super(new SwitchedOffNode(""), LOWEST_PRECEDENCE, List.of());

@@ -2,8 +2,8 @@ package io.gossipdiscovery.spring.internal.lane;
 
 import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
 
+import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.internal.properties.OldRegistryOptOutCheck;
-import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.network;
 
-import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
+import static io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException.checked;
 
 import io.gossipdiscovery.internal.common.UrlParts;
 import io.gossipdiscovery.internal.config.BindConfig;
@@ -11,7 +11,7 @@ import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
-import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
+import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 
 import org.springframework.cloud.commons.util.InetUtils;
 import org.springframework.cloud.commons.util.InetUtilsProperties;

@@ -14,7 +14,7 @@ import static io.gossipdiscovery.internal.config.Setting.SUSPICION_CONFIRMATIONS
 import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
 import static io.gossipdiscovery.internal.config.Setting.SYNC_INTERVAL;
 import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
-import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
+import static io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException.checked;
 
 import io.gossipdiscovery.internal.config.InvalidSettingException;
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -28,8 +28,8 @@ import io.gossipdiscovery.spring.internal.network.BindMapping;
 import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.Preset;
+import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.internal.properties.RegistrationProperties;
-import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.commons.util.InetUtilsProperties;

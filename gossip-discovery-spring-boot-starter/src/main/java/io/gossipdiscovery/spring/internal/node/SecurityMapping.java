@@ -11,7 +11,7 @@ import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.spring.internal.properties.FileProperty;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
-import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
+import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 
 import java.util.List;
 import java.util.function.Supplier;

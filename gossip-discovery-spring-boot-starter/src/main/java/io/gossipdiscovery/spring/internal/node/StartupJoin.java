@@ -3,8 +3,8 @@ package io.gossipdiscovery.spring.internal.node;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.internal.node.JoinGate.Reason;
+import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.internal.properties.JoinProperties;
-import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

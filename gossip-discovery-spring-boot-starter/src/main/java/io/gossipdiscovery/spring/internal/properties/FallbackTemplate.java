@@ -1,7 +1,6 @@
 package io.gossipdiscovery.spring.internal.properties;
 
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.jspecify.annotations.Nullable;
 

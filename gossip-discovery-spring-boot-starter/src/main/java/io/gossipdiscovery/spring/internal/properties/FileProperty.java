@@ -1,7 +1,5 @@
 package io.gossipdiscovery.spring.internal.properties;
 
-import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
-
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.core.io.Resource;
 import org.springframework.util.ResourceUtils;

@@ -1,7 +1,5 @@
 package io.gossipdiscovery.spring.internal.properties;
 
-import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
-
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 

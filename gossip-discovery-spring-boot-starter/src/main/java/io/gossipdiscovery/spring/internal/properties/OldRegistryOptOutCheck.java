@@ -1,7 +1,6 @@
 package io.gossipdiscovery.spring.internal.properties;
 
 import io.gossipdiscovery.internal.config.BindConfig;
-import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,14 +1,14 @@
 package io.gossipdiscovery.spring.internal.registration;
 
 import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
-import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
+import static io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException.checked;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.internal.properties.ServiceProperties;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
-import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.springframework.util.StringUtils;
 

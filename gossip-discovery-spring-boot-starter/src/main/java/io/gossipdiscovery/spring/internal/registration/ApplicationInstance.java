@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.registration;
 
 import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
-import static io.gossipdiscovery.spring.spi.InvalidGossipPropertyException.checked;
+import static io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException.checked;
 
 import io.gossipdiscovery.internal.common.UrlParts;
 import io.gossipdiscovery.model.Address;
@@ -10,8 +10,8 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.internal.discovery.SpringMetadata;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.internal.properties.RegistrationProperties.Scheme;
-import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;

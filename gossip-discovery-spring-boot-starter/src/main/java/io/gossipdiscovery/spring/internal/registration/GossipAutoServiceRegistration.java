@@ -6,11 +6,11 @@ import io.gossipdiscovery.internal.common.DaemonThreads;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.internal.properties.OldRegistryOptOutCheck;
 import io.gossipdiscovery.spring.internal.properties.RegistrationProperties.InitialStatus;
 import io.gossipdiscovery.spring.internal.properties.UnknownPropertiesCheck;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
-import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.spi.StatusOverride;
 
 import org.jspecify.annotations.Nullable;

@@ -9,9 +9,9 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.gossipdiscovery.spring.registration.RegistrationCustomizer;
-import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -49,7 +49,8 @@ public abstract class StatusCheck implements SmartLifecycle {
     /**
      * Validates the properties before each start. Returns false if there is nothing to check.
      *
-     * @throws io.gossipdiscovery.spring.spi.InvalidGossipPropertyException if a property is invalid
+     * @throws io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException if a
+     *     property is invalid
      */
     protected abstract boolean prepare();
 

@@ -5,7 +5,7 @@ import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryPrope
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.internal.properties.FileProperty;
-import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
+import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -19,7 +19,7 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.spring.Settings;
-import io.gossipdiscovery.spring.spi.InvalidGossipPropertyException;
+import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 
 import org.assertj.core.api.ThrowableAssertAlternative;
 import org.junit.jupiter.api.Test;

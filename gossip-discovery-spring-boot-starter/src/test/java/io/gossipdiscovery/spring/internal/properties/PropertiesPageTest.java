@@ -162,7 +162,7 @@ class PropertiesPageTest {
                 : value.toString().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Reads the properties of this starter , sorted by name. */
+    /** Reads the properties of this starter, sorted by name. */
     private static Map<String, Map<?, ?>> properties() {
         Map<String, Map<?, ?>> properties = new TreeMap<>();
         try (InputStream in =

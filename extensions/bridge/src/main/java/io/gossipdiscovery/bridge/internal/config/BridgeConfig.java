@@ -72,7 +72,7 @@ public final class BridgeConfig {
     public BridgeConfig withPort(Api api, String address) {
         Map<Api, InetSocketAddress> ports = new EnumMap<>(Api.class);
         ports.putAll(values.ports);
-        ports.put(api, ListenAddress.parse(api.toString(), address, 8500));
+        ports.put(api, ListenAddress.parse(api.toString(), address, api == Api.DNS ? 8600 : 8500));
         return with(it -> it.ports = Collections.unmodifiableMap(ports));
     }
 

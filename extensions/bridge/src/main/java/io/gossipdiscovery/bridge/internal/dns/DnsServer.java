@@ -5,7 +5,6 @@ import io.gossipdiscovery.bridge.internal.dns.DnsAnswers.Transport;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
 import io.gossipdiscovery.bridge.internal.runtime.FairLimit;
-import io.gossipdiscovery.bridge.internal.runtime.RateLimit;
 import io.gossipdiscovery.bridge.internal.runtime.ServerPorts;
 import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.internal.common.BackgroundLog;

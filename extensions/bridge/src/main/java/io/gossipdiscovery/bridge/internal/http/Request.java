@@ -46,7 +46,7 @@ public record Request(
     private static final int MAX_PARAMETERS = 128;
 
     /**
-     * Parses the URL of a request. The result has an empty body .
+     * Parses the URL of a request. The result has an empty body.
      *
      * @throws HttpStatusException if the URL is malformed or has too many parts
      */

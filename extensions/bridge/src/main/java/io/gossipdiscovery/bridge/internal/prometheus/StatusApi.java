@@ -2,7 +2,6 @@ package io.gossipdiscovery.bridge.internal.prometheus;
 
 import com.google.gson.JsonObject;
 
-import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.Response;
@@ -57,18 +56,8 @@ public record StatusApi(
                         && (isLiveness || isReady.getAsBoolean());
         JsonObject json = new JsonObject();
         json.addProperty("status", isUp ? "UP" : "DOWN");
-        json.addProperty("access", isUnprotected() ? "unprotected" : "protected");
         Response answer = Response.json(json.toString());
         return isUp ? answer : new Response(503, answer.headers(), answer.body());
-    }
-
-    /**
-     * Returns whether the bridge or its node can be used without authentication. The DNS port is
-     * ignored, because it does not support tokens.
-     */
-    private boolean isUnprotected() {
-        return context.config().open().stream().anyMatch(it -> it != Api.DNS)
-                || context.node().diagnostics().encryption().isUnprotected();
     }
 
     private String metrics() {
@@ -79,7 +68,11 @@ public record StatusApi(
                 .forEach((name, count) -> out.add("bridge_" + name + "_total", count));
         linkCounters.get().forEach((name, count) -> out.add("links_" + name + "_total", count));
         out.add("bridge_ready", isReady.getAsBoolean() ? 1 : 0);
-        out.add("encryption", isUnprotected() ? 1 : 0, "status", "unprotected");
+        out.add(
+                "encryption",
+                node.diagnostics().encryption().isUnprotected() ? 1 : 0,
+                "status",
+                "unprotected");
         out.add("isolated", node.diagnostics().isIsolated() ? 1 : 0);
         for (ProblemKind kind : ProblemKind.values()) {
             long count =

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ReadinessTracker {
 
+    /** The interval at which a bridge that is not ready looks at its cluster. */
     private static final long INTERVAL_MILLIS = 50;
 
     /**

@@ -73,7 +73,7 @@ class HttpConnectionTest {
                 "400 | GET /a?b=%z HTTP/1.1",
                 "400 | POST /a HTTP/1.1~Content-Length: -1",
                 "403 | POST /a HTTP/1.1~Origin: null",
-                "403 | GET /a HTTP/1.1~Host: rebound.example.com:8761",
+                "403 | GET /a HTTP/1.1~Host: rebound.example.com:8500",
                 "403 | GET /a HTTP/1.1~Host: localhost.example.com",
                 "413 | POST /a HTTP/1.1~Content-Length: 70000~~LONG",
                 "431 | GET /LONG HTTP/1.1",

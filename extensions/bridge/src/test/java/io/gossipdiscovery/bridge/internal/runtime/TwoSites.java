@@ -16,28 +16,12 @@ public final class TwoSites {
     public static final Instance ORDERS_IN_US =
             Instance.of("orders", "far", "127.0.1.1", 80)
                     .withRemote(new Instance.Remote("us", false, true, 0))
-                    .withMetadata(
-                            Map.of(
-                                    "zone",
-                                    "a",
-                                    "tag.0",
-                                    "theirs",
-                                    "management.port",
-                                    "81",
-                                    "_eureka",
-                                    "vip=theirs"));
+                    .withMetadata(Map.of("zone", "a", "tag.0", "theirs", "management.port", "81"));
 
     public static final Instance LEDGER_IN_US =
             Instance.of("ledger", "ledger", "127.0.1.2", 80)
                     .withRemote(new Instance.Remote("us", true, false, 0))
-                    .withMetadata(
-                            Map.of(
-                                    "tag.0",
-                                    "theirs",
-                                    "management.port",
-                                    "81",
-                                    "_eureka",
-                                    "vip=theirs"));
+                    .withMetadata(Map.of("tag.0", "theirs", "management.port", "81"));
 
     public static final Instance ORDERS_HERE =
             Instance.of("orders", "near", "127.0.0.2", 80).withMetadata(Map.of("tag.0", "web"));

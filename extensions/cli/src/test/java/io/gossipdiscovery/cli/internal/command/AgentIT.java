@@ -22,8 +22,11 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -97,9 +100,12 @@ class AgentIT {
 
     @Test
     void anAgentLinksItsSiteToAnother() throws Exception {
+        int metricsPort = freePort();
         Path key = Files.writeString(folder.resolve("key"), "B".repeat(42) + "A=");
         start(
-                "agent --service db=5432 --no-probe --site eu --site-listen "
+                "agent --prometheus "
+                        + metricsPort
+                        + " --service db=5432 --no-probe --site eu --site-listen "
                         + port
                         + " --link us --export db",
                 "--link-key-file",
@@ -124,7 +130,15 @@ class AgentIT {
             }
         }
         await(() -> caller.select("db").instances().size() == 1);
-        assertThat(caller.select("db").instances().get(0).metadata());
+        assertThat(caller.select("db").instances().get(0).canBeProbed()).isFalse();
+        await(() -> gossip.output().contains("serves prometheus"));
+        try (InputStream metrics =
+                URI.create("http://127.0.0.1:" + metricsPort + "/metrics").toURL().openStream()) {
+            assertThat(metrics)
+                    .asString(StandardCharsets.UTF_8)
+                    .contains("gossip_bridge_http_denied_total{", "gossip_site_state{")
+                    .containsPattern("gossip_links_requests_answered_total\\{.*} [1-9]");
+        }
     }
 
     @Test

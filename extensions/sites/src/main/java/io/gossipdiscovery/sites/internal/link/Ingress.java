@@ -34,7 +34,7 @@ public final class Ingress {
     /**
      * Parses the URL pattern of the ingress.
      *
-     * @param pattern the value of the {@code address} setting, such as {@code
+     * @param pattern the value of {@code --site-address}, such as {@code
      *     https://{service}.east.example.com}
      * @throws IllegalArgumentException if the pattern is invalid
      */

@@ -1,6 +1,4 @@
-package io.gossipdiscovery.spring.spi;
-
-import io.gossipdiscovery.annotation.UnstableApi;
+package io.gossipdiscovery.spring.internal.properties;
 
 import java.io.Serial;
 import java.util.function.Supplier;
@@ -8,10 +6,7 @@ import java.util.function.Supplier;
 /**
  * Reports an invalid property. If it stops the start of an application, Spring Boot shows the
  * property, the problem and the fix instead of a stack trace.
- *
- * @since 0.1.0
  */
-@UnstableApi
 public final class InvalidGossipPropertyException extends RuntimeException {
     @Serial private static final long serialVersionUID = 1;
 

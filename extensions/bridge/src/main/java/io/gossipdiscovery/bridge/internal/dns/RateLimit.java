@@ -1,4 +1,4 @@
-package io.gossipdiscovery.bridge.internal.runtime;
+package io.gossipdiscovery.bridge.internal.dns;
 
 import io.gossipdiscovery.internal.common.LruMap;
 
@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * A rate limiter with a token bucket for each client address. The caller supplies the time. Not
  * thread-safe.
  */
-public final class RateLimit {
+final class RateLimit {
 
     /** The maximum number of addresses. At the limit, the least recently used one is forgotten. */
     private static final int MAX_ADDRESSES = 4096;
@@ -22,21 +22,21 @@ public final class RateLimit {
 
     /**
      * Creates a rate limiter in which each address starts with a full token bucket. The caller
-     * decides what a token stands for, such as a byte or a log line.
+     * decides what a token stands for, such as a byte.
      *
      * @param perSecond the number of tokens that are added to a bucket each second
      * @param burst the capacity of a bucket
      */
-    public RateLimit(double perSecond, long burst) {
+    RateLimit(double perSecond, long burst) {
         nanosPerUnit = TimeUnit.SECONDS.toNanos(1) / perSecond;
         burstNanos = (long) (burst * nanosPerUnit);
     }
 
-    public boolean isExceeded(Object address, long nowNanos) {
+    boolean isExceeded(Object address, long nowNanos) {
         return debtNanos(address, nowNanos) >= burstNanos;
     }
 
-    public void spend(Object address, long units, long nowNanos) {
+    void spend(Object address, long units, long nowNanos) {
         // Charge at most one full bucket. Otherwise, one outlier, such as a processing time that
         // includes a GC pause, would lock the client out for a long time.
         long cost = Math.min(burstNanos, (long) (units * nanosPerUnit));
