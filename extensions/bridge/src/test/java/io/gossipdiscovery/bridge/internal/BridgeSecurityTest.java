@@ -110,7 +110,7 @@ class BridgeSecurityTest {
     @Test
     void aChangedTokenFileCountsUnlessItIsWrong() throws IOException {
         Tokens tokens = new Tokens(tokens(TOKEN));
-        tokens("half a li");
+        tokens(TOKEN + "\nhalf a li");
         tokens.reload();
         assertThat(tokens.find(TOKEN)).isNotNull();
 
@@ -119,6 +119,20 @@ class BridgeSecurityTest {
 
         assertThat(tokens.find(TOKEN)).isNull();
         assertThat(tokens.find(TOKEN + "-2")).isNotNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "# " + TOKEN, "half a li"})
+    void aRemovedTokenIsRevokedEvenIfTheFileIsWrong(String text) throws IOException {
+        Tokens tokens = new Tokens(tokens(TOKEN));
+
+        tokens(text);
+        tokens.reload();
+        assertThat(tokens.find(TOKEN)).isNull();
+
+        tokens(TOKEN);
+        tokens.reload();
+        assertThat(tokens.find(TOKEN)).isNotNull();
     }
 
     @Test

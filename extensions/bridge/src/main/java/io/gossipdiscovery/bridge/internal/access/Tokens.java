@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Loads the bridge's access tokens from a file that has one token per line. Any thread may call
@@ -60,15 +61,20 @@ public final class Tokens {
     }
 
     /**
-     * Reads the token file again. If the file is invalid, the error is logged once and the previous
-     * tokens stay in use.
+     * Reads the token file again. If the file is invalid, the error is logged once and no token is
+     * added. A token that the file no longer contains is revoked even then.
      */
     public void reload() {
         try {
             String latest = file.readPrivate();
             if (!latest.equals(contents)) {
-                hashes = parse(latest.lines().toList());
                 contents = latest;
+                hashes =
+                        latest.lines()
+                                .map(it -> hash(it.strip()))
+                                .filter(hashes::contains)
+                                .collect(Collectors.toSet());
+                hashes = parse(latest.lines().toList());
                 log.info(
                         "The bridge has read its token file again, and now accepts {} tokens",
                         hashes.size());
@@ -77,7 +83,10 @@ public final class Tokens {
         } catch (IllegalArgumentException e) {
             String problem = String.valueOf(e.getMessage());
             if (!problem.equals(lastProblem)) {
-                log.warn("{} The bridge keeps its earlier tokens.", problem);
+                log.warn(
+                        "The bridge accepts no new token, and {} of its earlier ones. {}",
+                        hashes.size(),
+                        problem);
             }
             lastProblem = problem;
         }
