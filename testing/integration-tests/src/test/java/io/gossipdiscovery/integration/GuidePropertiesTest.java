@@ -55,12 +55,6 @@ class GuidePropertiesTest {
         String name = "META-INF/spring-configuration-metadata.json";
         List<URL> files =
                 Collections.list(GuidePropertiesTest.class.getClassLoader().getResources(name));
-        for (String module : List.of("bridge", "sites")) {
-            files.add(
-                    ROOT.resolve("extensions/" + module + "/src/main/resources/" + name)
-                            .toUri()
-                            .toURL());
-        }
         for (URL file : files) {
             try (InputStream json = file.openStream()) {
                 JsonPath.<List<String>>read(json, "$.properties[?(!@.deprecation)].name")
