@@ -6,7 +6,10 @@ import io.gossipdiscovery.model.ProblemKind;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.StringJoiner;
+import java.util.regex.Matcher;
 
 /**
  * A problem that an operator should know about. Immutable. The wording of the texts may change in
@@ -14,14 +17,17 @@ import java.util.List;
  *
  * @param subject the name of the service, application, instance, zone or site that the summary is
  *     about. For a problem of a node, it is the address of that node
- * @param affectsCalls whether calls are affected now. In a node's {@linkplain Diagnostics#problems
- *     own list}, only the calls of its application count
- * @param summary one English sentence, such as "Most calls to stock fail."
+ * @param affectsCalls whether calls are seriously affected now. A share of calls counts if most of
+ *     them fail. In a node's {@linkplain Diagnostics#problems own list}, only the calls of its
+ *     application count
+ * @param summary one English sentence, such as "24 % of the calls to stock fail."
  * @param detail the evidence, the effect or what to do, in English sentences
  * @param since when the fault began, by the clock of this node, or null if that is unknown
+ * @param before the earlier value of the figure in the summary, such as "0 %", or empty if it is
+ *     unknown
  * @param services the services whose instances or incoming calls the problem is about
- * @param affected the applications whose calls fail, the direct callers first. It is empty in a
- *     node's own list
+ * @param affected the applications whose calls fail, are declined or are slow, the direct callers
+ *     first. It is empty in a node's own list
  * @since 0.1.0
  */
 @UnstableApi
@@ -32,6 +38,7 @@ public record Problem(
         String summary,
         String detail,
         @Nullable Instant since,
+        String before,
         List<String> services,
         List<String> affected) {
 
@@ -44,16 +51,33 @@ public record Problem(
     /** Creates a problem without a time, services or affected applications. */
     public Problem(
             ProblemKind kind, String subject, boolean affectsCalls, String summary, String detail) {
-        this(kind, subject, affectsCalls, summary, detail, null, List.of(), List.of());
+        this(kind, subject, affectsCalls, summary, detail, null, "", List.of(), List.of());
     }
 
     /** Returns a copy that is about these services, and that began at this time if it is known. */
     public Problem about(List<String> services, @Nullable Instant since) {
-        return new Problem(kind, subject, affectsCalls, summary, detail, since, services, affected);
+        return new Problem(
+                kind, subject, affectsCalls, summary, detail, since, before, services, affected);
     }
 
-    /** Returns the summary and the detail as one line. */
+    /** Returns a copy with another detail. */
+    public Problem withDetail(String detail) {
+        return new Problem(
+                kind, subject, affectsCalls, summary, detail, since, before, services, affected);
+    }
+
+    /** Returns the summary, the time, the earlier value and the detail as one line. */
     public String text() {
-        return (summary + " " + detail).strip();
+        StringJoiner notes = new StringJoiner("; ", " (", ").").setEmptyValue(".");
+        if (since != null) {
+            notes.add("since " + since.truncatedTo(ChronoUnit.SECONDS));
+        }
+        if (!before.isEmpty()) {
+            notes.add("before: " + before);
+        }
+        return (summary.replaceFirst("\\.$", Matcher.quoteReplacement(notes.toString()))
+                        + " "
+                        + detail)
+                .strip();
     }
 }

@@ -13,16 +13,16 @@ public enum ProblemKind {
     /** This node has failed or is cut off, so what it knows may be out of date. */
     NODE_IMPAIRED,
 
-    /** The calls of one application fail, although other calls to the same service succeed. */
+    /** Most calls of one application fail, although other calls to the same service succeed. */
     CALLER_FAILS,
 
-    /**
-     * Most calls to a service fail. A node's own list has this problem once the calls of its
-     * application have failed for about 30 seconds.
-     */
+    /** At least 5 % of the calls to a service fail, beyond chance. */
     CALLS_FAIL,
 
-    /** Calls to a service take far longer than usual, and calls to its callers fail meanwhile. */
+    /** A service declines far more calls than before, with a status such as 401, 404 or 429. */
+    CALLS_DECLINED,
+
+    /** Calls to a service take far longer than before. */
     CALLS_SLOW,
 
     /** Calls to a service go to another site. */
@@ -92,8 +92,20 @@ public enum ProblemKind {
      */
     public boolean isMonitored() {
         return switch (this) {
-            case CALLS_FAIL, FALLBACK, LAST_RESORT, SITE_IMPAIRED -> true;
+            case CALLS_FAIL, CALLS_DECLINED, CALLS_SLOW, FALLBACK, LAST_RESORT, SITE_IMPAIRED ->
+                    true;
             default -> isAnnounced();
         };
+    }
+
+    /**
+     * Returns whether problems of this kind state a share of calls that fail, are declined or are
+     * slow.
+     */
+    public boolean isAboutCalls() {
+        return this == CALLER_FAILS
+                || this == CALLS_FAIL
+                || this == CALLS_DECLINED
+                || this == CALLS_SLOW;
     }
 }

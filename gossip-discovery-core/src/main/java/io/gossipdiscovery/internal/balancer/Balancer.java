@@ -44,7 +44,7 @@ public final class Balancer<T> {
     private final InstanceTable<T> instances;
     private final PriorityChooser priorities;
     private final Reporter reporter;
-    private final RecentCalls recentCalls = new RecentCalls();
+    private final CallWindow window = new CallWindow();
 
     /**
      * Creates a balancer that knows no instance yet.
@@ -122,9 +122,8 @@ public final class Balancer<T> {
     /** Records the start of a call. The application may have chosen the instance itself. */
     public synchronized Call<T> start(T instance, long nowNanos) {
         TrackedInstance record = instances.memberOf(instance, nowNanos).record();
-        Call<T> call = new Call<>(this, instance, record, nowNanos);
+        Call<T> call = new Call<>(this, instance, record, window.startTiming(nowNanos), nowNanos);
         instances.start(call);
-        recentCalls.started(nowNanos);
         reporter.callStarted(call.record, nowNanos);
         return call;
     }
@@ -140,16 +139,7 @@ public final class Balancer<T> {
         // Mono.zip cancels its other calls as soon as one fails.
         boolean isEarly = failure == null && record.group.isEarly(nowNanos - call.startNanos);
         Outcome outcome = isEarly && reported == Outcome.TIMEOUT ? Outcome.ABANDONED : reported;
-        long duration = nowNanos - call.startNanos;
-        if (outcome == Outcome.ABANDONED && !record.group.isHanging(duration)) {
-            // A cancelled call counts as a failure only if it had already waited far too long.
-            recentCalls.cancelled();
-        } else {
-            recentCalls.add(
-                    symptomOf(outcome, failure, record.group.isOverdue(duration)),
-                    duration,
-                    nowNanos);
-        }
+        count(call, outcome, failure, nowNanos);
         if (!record.isGone) {
             boolean wasOutlier = record.detector.isOutlier();
             record.end(call, outcome, nowNanos);
@@ -163,16 +153,20 @@ public final class Balancer<T> {
         }
     }
 
-    private static @Nullable Symptom symptomOf(
-            Outcome outcome, @Nullable ConnectionFailure failure, boolean isOverdue) {
-        if (failure != null && failure != ConnectionFailure.BROKEN) {
-            return Symptom.NO_CONNECTION;
+    private void count(
+            Call<T> call, Outcome outcome, @Nullable ConnectionFailure failure, long nowNanos) {
+        long duration = nowNanos - call.startNanos;
+        // A cancelled call counts only if it had already waited far too long.
+        boolean isCancelled =
+                outcome == Outcome.ABANDONED && !call.record.group.isHanging(duration);
+        window.stopTiming(call.startSecond, isCancelled ? 0 : duration);
+        if (outcome == Outcome.SUCCESS || outcome == Outcome.DECLINED) {
+            window.addAnswer(outcome == Outcome.DECLINED, nowNanos);
+        } else if (failure != null && failure != ConnectionFailure.BROKEN) {
+            window.addError(Symptom.NO_CONNECTION, nowNanos);
+        } else if (!isCancelled) {
+            window.addError(outcome.isUnanswered() ? Symptom.TIMEOUT : Symptom.ERROR, nowNanos);
         }
-        return switch (outcome) {
-            case ERROR -> Symptom.ERROR;
-            case TIMEOUT, ABANDONED -> Symptom.TIMEOUT;
-            case SUCCESS, DECLINED -> isOverdue ? Symptom.SLOW : null;
-        };
     }
 
     /**
@@ -180,7 +174,7 @@ public final class Balancer<T> {
      * itself, because an application may pick without making a call.
      */
     public void foundNoInstance(long nowNanos) {
-        recentCalls.add(Symptom.NO_INSTANCE, 0, nowNanos);
+        window.addError(Symptom.NO_INSTANCE, nowNanos);
     }
 
     /**
@@ -194,7 +188,7 @@ public final class Balancer<T> {
 
     /** Asks for a check of an instance, for clients that cannot report a failed connection. */
     public synchronized void requestCheck(T instance, long nowNanos) {
-        recentCalls.markInUse(nowNanos);
+        window.markInUse(nowNanos);
         TrackedInstance record = instances.memberOf(instance, nowNanos).record();
         instances.ejections.want(record, ConnectionFailure.BROKEN);
     }
@@ -217,15 +211,15 @@ public final class Balancer<T> {
 
     /** Returns what this balancer knows about each instance, and where its calls go. */
     public synchronized Snapshot snapshot(long nowNanos) {
-        return reporter.snapshot(recentCalls, nowNanos);
+        return reporter.snapshot(window, nowNanos);
     }
 
     /**
      * Returns the calls to the service as a whole. The node's event loop reads them, so they have a
      * lock of their own, which no pick holds.
      */
-    public RecentCalls recentCalls() {
-        return recentCalls;
+    public CallWindow window() {
+        return window;
     }
 
     /**
@@ -239,16 +233,13 @@ public final class Balancer<T> {
     }
 
     /**
-     * Returns what is wrong with which instance. This method does not wait for a concurrent pick.
-     *
-     * @param areCallsFailing whether calls to the service as a whole fail. Otherwise, the latest
-     *     calls to one instance may be few or old
+     * Returns the instances that are avoided, and why. This method does not wait for a concurrent
+     * pick.
      */
-    public Map<Target, InstanceFault> faults(boolean areCallsFailing) {
+    public Map<Target, InstanceFault> faults() {
         Map<Target, InstanceFault> faults = new HashMap<>();
         instances.listed.forEach(
-                (target, it) ->
-                        it.fault(areCallsFailing).ifPresent(fault -> faults.put(target, fault)));
+                (target, it) -> it.fault().ifPresent(fault -> faults.put(target, fault)));
         return faults;
     }
 

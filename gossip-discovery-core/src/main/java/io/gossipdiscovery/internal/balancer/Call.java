@@ -14,13 +14,20 @@ public final class Call<T> {
     private final T instance;
 
     final TrackedInstance record;
+    final CallWindow.Second startSecond;
     final long startNanos;
     boolean hasEnded;
 
-    Call(Balancer<T> balancer, T instance, TrackedInstance record, long startNanos) {
+    Call(
+            Balancer<T> balancer,
+            T instance,
+            TrackedInstance record,
+            CallWindow.Second startSecond,
+            long startNanos) {
         this.balancer = balancer;
         this.instance = instance;
         this.record = record;
+        this.startSecond = startSecond;
         this.startNanos = startNanos;
     }
 

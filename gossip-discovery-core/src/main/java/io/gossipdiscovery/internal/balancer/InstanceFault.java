@@ -1,9 +1,7 @@
 package io.gossipdiscovery.internal.balancer;
 
-/** What a caller has found wrong with an instance. The order is part of the wire format. */
+/** Why a caller avoids an instance. The order is part of the wire format. */
 public enum InstanceFault {
-    /** The instance is not avoided, because no other one does better. */
-    FAILING("most calls to it fail"),
     FAILING_OUTLIER("it gets fewer calls, because they fail more often than on the others"),
     SLOW_OUTLIER("it gets fewer calls, because it is slower than the others"),
     REFUSED("it is ejected, because it refuses connections"),

@@ -21,7 +21,7 @@ final class Reporter {
     private static final int MAX_EVENTS = 256;
 
     /** After this time without a call, the statistics are too old to be shown. */
-    private static final long STALE_NANOS = TimeUnit.MINUTES.toNanos(5);
+    private static final long STALE_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
     /** Events are taken after each call. While this queue is empty, that needs no lock. */
     final Queue<BalancerEvent> events = new LinkedBlockingQueue<>(MAX_EVENTS);
@@ -75,7 +75,7 @@ final class Reporter {
         }
     }
 
-    Snapshot snapshot(RecentCalls recent, long nowNanos) {
+    Snapshot snapshot(CallWindow window, long nowNanos) {
         Map<TrackedInstance, Double> shares = shares(nowNanos);
         Collection<TrackedInstance> all = instances.records();
         double calls = all.stream().mapToDouble(it -> it.startedCalls.at(nowNanos)).sum();
@@ -85,7 +85,7 @@ final class Reporter {
             if (it.ejection != null && it.isEjectionConfirmed) {
                 ejections.put(it.target, it.ejection);
             }
-            if (recent.wasUsedWithin(STALE_NANOS, nowNanos)) {
+            if (window.idleMillis(nowNanos) < STALE_MILLIS) {
                 statistics.put(it.target, it.statistics(all, calls, nowNanos));
             }
         }

@@ -85,15 +85,6 @@ final class SiblingBaseline {
         return durationNanos > Math.max(MIN_HANGING_NANOS, slowNanos());
     }
 
-    /**
-     * Like {@link #isHanging}, but compares with the typical duration. Unlike the average, that
-     * stays low for many minutes after all calls have become slow.
-     */
-    boolean isOverdue(long durationNanos) {
-        return durationNanos > MIN_HANGING_NANOS
-                && durationNanos > SLOW_FACTOR * Math.exp(usualLog);
-    }
-
     boolean isSlow(long durationNanos) {
         return successes > MIN_SUCCESSES && durationNanos > slowNanos();
     }

@@ -1,14 +1,11 @@
 package io.gossipdiscovery.internal.balancer;
 
-/** How a call has gone wrong. The order is part of the wire format. */
+/** How a call has failed. The order is part of the wire format. */
 public enum Symptom {
     ERROR("ended with an error"),
     TIMEOUT("timed out"),
     NO_CONNECTION("could not connect"),
-    NO_INSTANCE("found no instance"),
-
-    /** The call has not failed, but it takes far longer than usual. */
-    SLOW("took far longer than usual");
+    NO_INSTANCE("found no instance");
 
     private final String text;
 

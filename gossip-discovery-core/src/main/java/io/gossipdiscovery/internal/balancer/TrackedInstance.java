@@ -66,7 +66,6 @@ final class TrackedInstance {
     /** Why the instance was found to be an outlier, or null if it is none. */
     volatile @Nullable InstanceFault outlierFault;
 
-    private volatile boolean haveMostCallsFailed;
     private long outlierSinceNanos;
     private int shownCalls;
 
@@ -117,22 +116,15 @@ final class TrackedInstance {
         declinedBits = (declinedBits << 1 | (outcome == Outcome.DECLINED ? 1 : 0)) & mask;
         slowBits = (slowBits << 1 | (isSlow ? 1 : 0)) & mask;
         shownCalls = Math.min(shownCalls + 1, SHOWN_CALLS);
-        haveMostCallsFailed = Integer.bitCount(failedBits & ~declinedBits) > shownCalls / 2;
     }
 
     /** Reads only volatile fields, so any thread may call it. */
-    Optional<InstanceFault> fault(boolean areCallsFailing) {
+    Optional<InstanceFault> fault() {
         Ejection ejected = ejection;
         if (ejected != null && isEjectionConfirmed) {
             return Optional.of(InstanceFault.of(ejected.failure()));
         }
-        InstanceFault outlier = outlierFault;
-        if (haveMostCallsFailed && (areCallsFailing || outlier != null)) {
-            // This includes an outlier that counts as slow because its calls time out.
-            return Optional.of(
-                    areCallsFailing ? InstanceFault.FAILING : InstanceFault.FAILING_OUTLIER);
-        }
-        return Optional.ofNullable(outlier);
+        return Optional.ofNullable(outlierFault);
     }
 
     boolean hasAnsweredSince(long nanos) {
@@ -173,7 +165,7 @@ final class TrackedInstance {
      */
     String whyNoOutlier() {
         int failures = Integer.bitCount(failedBits & ~declinedBits);
-        return haveMostCallsFailed
+        return failures > shownCalls / 2
                 ? "%d of its last %d calls have still failed, but no other instance does better"
                         .formatted(failures, shownCalls)
                 : "it answers like the others";

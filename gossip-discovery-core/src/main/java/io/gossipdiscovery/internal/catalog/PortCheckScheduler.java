@@ -248,7 +248,7 @@ public final class PortCheckScheduler {
         boolean isCalled =
                 it.key.owner instanceof NamedBalancer source
                         && request != null
-                        && source.balancer.recentCalls().isInUse(nowNanos);
+                        && source.balancer.window().isInUse(nowNanos);
         boolean isNeeded = request != null;
         // An index avoids allocating an iterator in each sweep.
         for (int i = 0; i < it.instances.size(); i++) {
@@ -290,7 +290,7 @@ public final class PortCheckScheduler {
                         INTERVAL_NANOS * Math.max(CHECKS_PER_SECOND, peers) / CHECKS_PER_SECOND);
         called =
                 balancers.stream()
-                        .filter(it -> it.balancer.recentCalls().isInUse(nowNanos))
+                        .filter(it -> it.balancer.window().isInUse(nowNanos))
                         .map(it -> ServiceName.parse(it.service).service().toLowerCase(Locale.ROOT))
                         .collect(Collectors.toSet());
         schedules.values().removeIf(this::mayForget);

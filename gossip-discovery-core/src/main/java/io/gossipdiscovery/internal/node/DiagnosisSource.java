@@ -1,6 +1,5 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.report.CallGraph.Gap;
 import io.gossipdiscovery.internal.report.CallReport;
 import io.gossipdiscovery.internal.report.CallSurvey;
@@ -30,8 +29,6 @@ final class DiagnosisSource {
     /** The name of the built-in query that every node answers with its {@link CallReport}. */
     static final String QUERY = "gossip-discovery.calls";
 
-    private static final ReadOnlyRequest.Calls REQUEST = new ReadOnlyRequest.Calls();
-
     final OutgoingCalls outgoing;
     private final Node node;
     private final SharedResult<Diagnosis> surveyed = new SharedResult<>(this::survey);
@@ -41,8 +38,11 @@ final class DiagnosisSource {
         outgoing = new OutgoingCalls(node.view().driver().balancers());
     }
 
-    byte[] encodedReport() {
-        return REQUEST.encodeResponse(outgoing.report(System.nanoTime()));
+    /** Answers {@link #QUERY}, unless it is malformed. */
+    byte @Nullable [] answer(byte[] query) {
+        return ReadOnlyRequest.decode(query).orElse(null) instanceof ReadOnlyRequest.Calls request
+                ? outgoing.answer(request, System.nanoTime())
+                : null;
     }
 
     /** Waits for the members if there is no recent survey. */
@@ -72,22 +72,22 @@ final class DiagnosisSource {
         Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
         CallSurvey survey =
                 new CallSurvey(
-                        node.view().members(), node.view().catalog(), CallSurvey.SAMPLE_SIZE);
+                        node.view().members(), node.view().catalog(), CallSurvey.SAMPLE_SIZE, now);
         Set<NodeId> asked = survey.toAsk().stream().map(Member::id).collect(Collectors.toSet());
 
         return node.messaging()
                 .query(
                         QUERY,
-                        new byte[0],
+                        survey.request().encode(),
                         it -> asked.contains(it.id()),
                         (member, bytes) -> {},
                         SharedResult.QUERY_TIMEOUT)
                 .thenApply(
                         responses -> {
                             survey.toAsk().forEach(it -> add(survey, it, responses));
-                            Diagnosis result = survey.evaluate(now);
+                            Diagnosis result = survey.evaluate();
                             result.problems().stream()
-                                    .filter(Problem::affectsCalls)
+                                    .filter(it -> it.kind().isAboutCalls())
                                     .forEach(node.history()::callsFail);
                             return result;
                         });
@@ -96,7 +96,8 @@ final class DiagnosisSource {
     private static void add(CallSurvey survey, Member member, QueryResponses responses) {
         byte[] bytes = responses.responses().get(member.id());
         if (bytes != null) {
-            REQUEST.decodeResponse(bytes)
+            survey.request()
+                    .decodeResponse(bytes)
                     .ifPresentOrElse(
                             it -> survey.add(member, it), () -> survey.add(member, Gap.INVALID));
         } else {

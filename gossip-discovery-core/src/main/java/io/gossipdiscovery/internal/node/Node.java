@@ -187,7 +187,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     private void begin() {
         messageHandlers.respond(
                 ReadOnlyRequestHandler.QUERY, query -> ReadOnlyRequestHandler.settingsAnswer(this));
-        messageHandlers.respond(DiagnosisSource.QUERY, query -> diagnosis.encodedReport());
+        messageHandlers.respond(DiagnosisSource.QUERY, diagnosis::answer);
         supervisor.start();
         await(started);
         peerSearch.start(supervisor.runtime(), this::seedsFound);

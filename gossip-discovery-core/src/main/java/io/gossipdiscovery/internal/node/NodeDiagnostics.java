@@ -4,7 +4,7 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.balancer.RecentCalls;
+import io.gossipdiscovery.internal.balancer.CallWindow;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.Diagnosis;
@@ -73,7 +73,7 @@ public final class NodeDiagnostics implements Diagnostics {
      * Sets the source of this node's calls to lanes. They appear in the call graph, but cause no
      * problem.
      */
-    public void setLaneCalls(Supplier<Map<String, RecentCalls>> calls) {
+    public void setLaneCalls(Supplier<Map<String, CallWindow>> calls) {
         node.diagnosis().outgoing.setLanes(calls);
     }
 

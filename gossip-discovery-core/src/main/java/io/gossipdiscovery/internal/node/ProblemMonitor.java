@@ -10,16 +10,17 @@ import io.gossipdiscovery.model.ProblemKind;
 
 import org.slf4j.Logger;
 
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
  * Updates the node's list of problems about once a second, and logs one line when a problem begins
- * and one when it ends. A problem that concerns only others is not logged. It runs on the event
- * loop, and any thread may read the list.
+ * or becomes serious, and one when it ends. A problem that concerns only others is not logged. It
+ * runs on the event loop, and any thread may read the list.
  */
 final class ProblemMonitor {
 
@@ -34,8 +35,11 @@ final class ProblemMonitor {
     private volatile List<Problem> problems = List.of();
     private long second;
 
-    /** The keys of the current problems that were logged as a warning. */
-    private final Set<String> warned = new HashSet<>();
+    /**
+     * The keys of the current problems that were logged as a warning, and whether they affected
+     * calls then.
+     */
+    private final Map<String, Boolean> warned = new HashMap<>();
 
     ProblemMonitor(CatalogDriver view, History history, Runnable onChange) {
         this.onChange = onChange;
@@ -66,14 +70,17 @@ final class ProblemMonitor {
             Set<String> current =
                     problems.stream().map(ProblemMonitor::key).collect(Collectors.toSet());
             for (Problem it : before) {
-                if (!current.contains(key(it)) && warned.remove(key(it))) {
+                if (!current.contains(key(it)) && warned.remove(key(it)) != null) {
                     log.info("Problem ended: {}", it.summary());
                 }
             }
             for (Problem it : problems) {
-                if (isLogged(it, self()) && warned.add(key(it))) {
+                Boolean affectedCalls = warned.get(key(it));
+                if (isLogged(it, self())
+                        && (affectedCalls == null || !affectedCalls && it.affectsCalls())) {
+                    warned.put(key(it), it.affectsCalls());
                     log.warn("Problem: {}", it.text());
-                    if (it.kind() == ProblemKind.CALLS_FAIL) {
+                    if (it.kind().isAboutCalls()) {
                         history.callsFail(it);
                     }
                 }
@@ -86,6 +93,7 @@ final class ProblemMonitor {
      */
     static boolean isLogged(Problem problem, Address self) {
         return problem.affectsCalls()
+                || problem.kind().isAboutCalls()
                 || problem.kind() == ProblemKind.SITE_IMPAIRED
                 || problem.subject().equals(self.toString());
     }

@@ -51,8 +51,8 @@ final class ReadOnlyRequestHandler {
                     it.encodeResponse(
                             NodeSelections.of(
                                     node.view().members(), node.view().catalog(), it.service())));
-        } else if (request instanceof ReadOnlyRequest.Calls) {
-            return Optional.of(node.diagnosis().encodedReport());
+        } else if (request instanceof ReadOnlyRequest.Calls it) {
+            return Optional.of(node.diagnosis().outgoing.answer(it, System.nanoTime()));
         } else if (request instanceof ReadOnlyRequest.Diagnose it) {
             return Optional.of(it.encodeResponse(node.diagnosis().poll()));
         }

@@ -1,8 +1,12 @@
 package io.gossipdiscovery.internal.report;
 
+import io.gossipdiscovery.internal.balancer.CallCounts;
+import io.gossipdiscovery.internal.balancer.CallSeries;
 import io.gossipdiscovery.internal.balancer.InstanceFault;
 
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -15,6 +19,7 @@ import java.util.List;
  * @param missing those of the asked members whose calls are unknown, or known only in part
  * @param since from this time on, each application has had a member that reports its calls
  * @param edges sorted by caller and service
+ * @param services the called services, sorted by name
  */
 public record CallGraph(
         Instant time,
@@ -22,7 +27,8 @@ public record CallGraph(
         int asked,
         List<Missing> missing,
         Instant since,
-        List<Edge> edges) {
+        List<Edge> edges,
+        List<ServiceCalls> services) {
 
     /** Why the calls of a member are unknown. */
     public enum Gap {
@@ -36,26 +42,81 @@ public record CallGraph(
     public record Missing(String member, String application, Gap gap) {}
 
     /**
-     * The calls of one application to one service. The counts cover the last 30 seconds.
+     * The calls of the last minute. Each attempt counts.
+     *
+     * @param calls the calls that have ended
+     * @param seconds the time that the counts cover. It is less than a minute if all callers have
+     *     started since
+     * @param waiting the calls that have been waiting for more than a second or two
+     * @param millis the mean duration, or zero if it is unknown
+     */
+    public record Figures(
+            long calls, int seconds, long failures, long declined, long waiting, long millis) {}
+
+    /**
+     * The calls of one application to one service.
      *
      * @param caller the first service of the calling members, or else the name of their application
      * @param members how many members of the application have called the service
-     * @param failingMembers for how many of them the latest calls fail
-     * @param millis the average duration of the calls, or zero if it is unknown
+     * @param failing whether the diagnosis has found that too many of these calls fail
      */
     public record Edge(
             String caller,
             String service,
             int members,
-            int failingMembers,
-            long calls,
-            long failures,
-            long millis,
+            boolean failing,
+            Figures lastMinute,
             Instant lastCall,
             List<FaultyInstance> faults) {}
 
     /**
-     * An instance that a caller avoids, or whose calls fail.
+     * The calls of all applications to one service. Those of a lane count only for the services of
+     * that lane, such as {@code orders@pr-42}.
+     *
+     * @param completeSince the latest start of a caller. Earlier figures lack the calls of any
+     *     process that it has replaced
+     */
+    public record ServiceCalls(
+            String service, Figures lastMinute, Instant completeSince, Chart chart) {}
+
+    /**
+     * The calls of the last 15 minutes, with a value for each step of 30 seconds, the oldest first.
+     * The last step ends at the time of the graph, so it is usually shorter.
+     *
+     * @param millis the mean durations, or zero where they are unknown
+     */
+    public record Chart(
+            Instant start,
+            List<Long> calls,
+            List<Long> failures,
+            List<Long> declined,
+            List<Long> millis) {
+
+        static Chart of(CallSeries series, int phase, Instant now) {
+            int oldest = phase + CallSeries.SECONDS - CallSeries.STEP_SECONDS;
+            List<CallCounts> steps = new ArrayList<>();
+            for (int age = oldest; age > 0; age -= CallSeries.STEP_SECONDS) {
+                steps.add(series.between(age - CallSeries.STEP_SECONDS, age));
+            }
+            return new Chart(
+                    timeOf(oldest, now),
+                    steps.stream().map(CallCounts::calls).toList(),
+                    steps.stream().map(CallCounts::errors).toList(),
+                    steps.stream().map(CallCounts::declined).toList(),
+                    steps.stream().map(CallCounts::meanMillis).toList());
+        }
+    }
+
+    /**
+     * Returns when a period began that reaches back to an age. The current second has the ages from
+     * 0 to 1.
+     */
+    static Instant timeOf(int age, Instant now) {
+        return now.truncatedTo(ChronoUnit.SECONDS).minusSeconds(age - 1L);
+    }
+
+    /**
+     * An instance that a caller avoids.
      *
      * @param instance the name of the instance
      * @param why the fault as a text for people

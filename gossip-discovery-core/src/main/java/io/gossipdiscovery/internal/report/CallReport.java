@@ -1,8 +1,9 @@
 package io.gossipdiscovery.internal.report;
 
+import io.gossipdiscovery.internal.balancer.CallCounts;
+import io.gossipdiscovery.internal.balancer.CallSeries;
+import io.gossipdiscovery.internal.balancer.CallSeries.Bucket;
 import io.gossipdiscovery.internal.balancer.InstanceFault;
-import io.gossipdiscovery.internal.balancer.RecentCalls.Summary;
-import io.gossipdiscovery.internal.balancer.Streak;
 import io.gossipdiscovery.internal.balancer.Symptom;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.common.TextSanitizer;
@@ -21,51 +22,73 @@ import java.util.stream.Stream;
  */
 public record CallReport(String application, List<Callee> services, boolean isTruncated) {
 
-    /** The maximum number of services. Failing ones are kept first, then the latest. */
+    /** The maximum number of services. Those with recent errors are kept first, then the latest. */
     public static final int MAX_SERVICES = 64;
 
     /** The maximum number of faulty instances of all services together. */
     public static final int MAX_FAULTS = 32;
+
+    /** A report with more buckets for a service, or with a greater time, is invalid. */
+    private static final int MAX_BUCKETS = 64;
+
+    private static final long MAX_TIME = 1L << 44;
 
     public static final CallReport EMPTY = new CallReport("", List.of(), false);
 
     /**
      * The calls to one service.
      *
+     * @param idleMillis the time since the latest call, however long ago that was
      * @param detour the name of the site to which the calls fail over, or {@link #FALLBACK}. It is
      *     empty if they go to instances of this site
      */
     public record Callee(
             String service,
-            Summary calls,
-            Streak streak,
+            CallSeries series,
+            long idleMillis,
+            Symptom latestError,
             String detour,
             List<Fault> faults,
             boolean isFallbackUnreachable) {
         /** The detour through the fallback address. No site can have this name. */
         public static final String FALLBACK = "the fallback address";
 
-        /** Describes calls that are counted, but are no evidence about the service. */
-        Callee(String service, Summary calls) {
-            this(service, calls, Streak.UNKNOWN, "", List.of(), false);
+        Callee(String service, CallSeries series, long idleMillis, Symptom latestError) {
+            this(service, series, idleMillis, latestError, "", List.of(), false);
+        }
+
+        Callee withRouting(String detour, List<Fault> faults, boolean isFallbackUnreachable) {
+            return new Callee(
+                    service,
+                    series,
+                    idleMillis,
+                    latestError,
+                    detour,
+                    faults,
+                    isFallbackUnreachable);
+        }
+
+        boolean hasRecentErrors() {
+            return series.between(0, Finding.MEMORY_SECONDS).errors() > 0;
         }
 
         Callee plus(Callee other) {
             return new Callee(
                     service,
-                    calls.plus(other.calls),
-                    streak.worse(other.streak),
+                    CallSeries.sum(Stream.of(series, other.series)),
+                    Math.min(idleMillis, other.idleMillis),
+                    hasRecentErrors() ? latestError : other.latestError,
                     detour.isEmpty() ? other.detour : detour,
                     Stream.concat(faults.stream(), other.faults.stream()).distinct().toList(),
                     isFallbackUnreachable || other.isFallbackUnreachable);
         }
     }
 
-    /** An instance that the caller avoids, or whose calls fail. */
+    /** An instance that the caller avoids. */
     public record Fault(String host, int port, InstanceFault kind) {}
 
     CallReport readOrWrite(Codec codec) {
-        Callee any = new Callee("", new Summary(0, 0, 0, 0));
+        Callee any = new Callee("", new CallSeries(List.of()), 0, Symptom.ERROR);
         CallReport report =
                 new CallReport(
                         text(codec, application),
@@ -80,37 +103,52 @@ public record CallReport(String application, List<Callee> services, boolean isTr
 
     private static Callee callee(Codec codec, Callee it) {
         String service = text(codec, it.service);
-        Summary calls =
-                new Summary(
-                        codec.count((int) it.calls.calls()),
-                        codec.count((int) it.calls.failures()),
-                        millis(codec, it.calls.averageMillis()),
-                        millis(codec, it.calls.idleMillis()));
-        Codec.check(!service.isEmpty() && calls.failures() <= calls.calls(), DropReason.MALFORMED);
+        List<Bucket> buckets =
+                codec.groups(
+                        it.series.buckets(), new Bucket(0, 0, CallCounts.NONE), CallReport::bucket);
+        Codec.check(!service.isEmpty() && buckets.size() <= MAX_BUCKETS, DropReason.MALFORMED);
         return new Callee(
                 service,
-                calls,
-                new Streak(
-                        codec.count((int) Math.min(it.streak.length(), Integer.MAX_VALUE)),
-                        codec.constant(it.streak.symptom(), Symptom.ERROR),
-                        millis(codec, it.streak.beganMillis()),
-                        millis(codec, it.streak.workedMillis())),
+                new CallSeries(buckets),
+                upTo(codec, it.idleMillis, MAX_TIME),
+                codec.constant(it.latestError, Symptom.ERROR),
                 text(codec, it.detour),
                 codec.groups(
                         it.faults,
-                        new Fault("", 0, InstanceFault.FAILING),
+                        new Fault("", 0, InstanceFault.FAILING_OUTLIER),
                         (group, fault) ->
                                 new Fault(
                                         text(group, fault.host),
                                         group.port(fault.port),
-                                        group.constant(fault.kind, InstanceFault.FAILING))),
+                                        group.constant(fault.kind, InstanceFault.FAILING_OUTLIER))),
                 codec.flag(it.isFallbackUnreachable));
     }
 
-    private static long millis(Codec codec, long value) {
-        long millis = codec.varint(value);
-        Codec.check(millis <= Streak.NEVER, DropReason.MALFORMED);
-        return millis;
+    private static Bucket bucket(Codec codec, Bucket bucket) {
+        int from = (int) upTo(codec, bucket.fromAge(), CallSeries.SECONDS);
+        int length = (int) upTo(codec, bucket.toAge() - from, CallSeries.STEP_SECONDS);
+        CallCounts it = bucket.counts();
+        long calls = upTo(codec, it.calls(), Integer.MAX_VALUE);
+        long timed = upTo(codec, it.timed(), Integer.MAX_VALUE);
+        return new Bucket(
+                from,
+                from + length,
+                new CallCounts(
+                        calls,
+                        upTo(codec, it.errors(), calls),
+                        upTo(codec, it.declined(), calls),
+                        timed,
+                        upTo(codec, it.waiting(), timed),
+                        upTo(codec, it.micros(), MAX_TIME),
+                        upTo(codec, it.over1s(), timed),
+                        upTo(codec, it.over4s(), timed),
+                        upTo(codec, it.over16s(), timed)));
+    }
+
+    private static long upTo(Codec codec, long value, long maximum) {
+        long copy = codec.varint(value);
+        Codec.check(copy <= maximum, DropReason.MALFORMED);
+        return copy;
     }
 
     private static String text(Codec codec, String value) {

@@ -9,23 +9,27 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.balancer.RecentCalls.Summary;
+import io.gossipdiscovery.internal.balancer.CallCounts;
+import io.gossipdiscovery.internal.balancer.CallSeries;
 import io.gossipdiscovery.internal.balancer.Target;
-import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.internal.report.CallGraph.Chart;
 import io.gossipdiscovery.internal.report.CallGraph.Edge;
 import io.gossipdiscovery.internal.report.CallGraph.FaultyInstance;
+import io.gossipdiscovery.internal.report.CallGraph.Figures;
 import io.gossipdiscovery.internal.report.CallGraph.Gap;
 import io.gossipdiscovery.internal.report.CallGraph.Missing;
+import io.gossipdiscovery.internal.report.CallGraph.ServiceCalls;
 import io.gossipdiscovery.internal.report.CallReport.Callee;
-import io.gossipdiscovery.internal.report.Route.Report;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.ProblemKind;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -50,11 +54,12 @@ public final class CallSurvey {
     static final int MAX_SAMPLE_SIZE = 256;
 
     private final Catalog catalog;
+    private final Instant now;
     private final int members;
     private final List<Member> sample;
     private final List<Missing> missing = new ArrayList<>();
 
-    private final List<Report> reports = new ArrayList<>();
+    private final List<MemberCalls> reports = new ArrayList<>();
 
     /** The services that each application offers. */
     private final Map<String, Set<String>> offered = new TreeMap<>(CASE_INSENSITIVE_ORDER);
@@ -67,8 +72,10 @@ public final class CallSurvey {
      * they remember the most calls, and because the sample then stays the same between surveys.
      *
      * @param all the members of a node, which is the first of them
+     * @param now when the members are asked
      */
-    public CallSurvey(List<Member> all, Catalog catalog, int sampleSize) {
+    public CallSurvey(List<Member> all, Catalog catalog, int sampleSize, Instant now) {
+        this.now = now;
         this.catalog = catalog;
         List<Member> running =
                 all.stream()
@@ -126,6 +133,15 @@ public final class CallSurvey {
         return sample.stream().filter(CallSurvey::isReplying).toList();
     }
 
+    /**
+     * Returns the request for each member. Its buckets begin at the half minutes of this clock, so
+     * that times and charts stay in place.
+     */
+    public ReadOnlyRequest.Calls request() {
+        return new ReadOnlyRequest.Calls(
+                Math.floorMod(now.getEpochSecond(), CallSeries.STEP_SECONDS) + 1);
+    }
+
     public void add(Member member, Gap gap) {
         missing.add(new Missing(member.name(), applicationOf(member), gap));
     }
@@ -148,76 +164,96 @@ public final class CallSurvey {
                                                 any -> new TreeSet<>(CASE_INSENSITIVE_ORDER))
                                         .add(it.service()));
         starts.merge(application, member.id().started(), (a, b) -> a.isBefore(b) ? a : b);
-        for (Callee it : report.services()) {
-            // The changed code of a lane may be the reason why its calls fail, also by gRPC.
-            Callee callee = member.lane().isPresent() ? new Callee(it.service(), it.calls()) : it;
-            reports.add(new Report(member, application, callee));
-        }
+        report.services().forEach(it -> reports.add(new MemberCalls(member, application, it)));
     }
 
     /**
      * Returns the call graph, and the problems that only the calls show. {@link Diagnoser} adds the
      * other ones.
-     *
-     * @param now when the members were asked
      */
-    public Diagnosis evaluate(Instant now) {
-        Router router = Router.create().inBackground();
-        List<Route> routes = new ArrayList<>();
-        for (List<Report> ofCaller : byName(reports.stream(), Report::application).values()) {
-            for (List<Report> all :
-                    byName(ofCaller.stream(), it -> it.callee().service()).values()) {
-                String service = all.get(0).callee().service();
-                boolean hasNoInstance = router.select(catalog, service).entries().isEmpty();
-                routes.add(Route.of(ofCaller.get(0).application(), service, all, hasNoInstance));
-            }
-        }
-        Outages outages = new Outages(routes, offered, now);
+    public Diagnosis evaluate() {
+        List<MemberCalls> shared = reports.stream().filter(MemberCalls::isShared).toList();
+        Outages outages = new Outages(shared, offered);
         List<Edge> edges =
-                routes.stream().map(it -> edge(it, outages.isOwnFault(it), now)).toList();
-        List<Problem> problems = new ArrayList<>(outages.problems());
+                byName(reports.stream(), MemberCalls::application).values().stream()
+                        .flatMap(it -> byName(it.stream(), MemberCalls::service).values().stream())
+                        .map(it -> edge(it, outages.errorsOf(it.get(0).service())))
+                        .toList();
+        List<ServiceCalls> services =
+                byName(
+                                reports.stream().filter(it -> it.isShared() || it.isToLane()),
+                                MemberCalls::service)
+                        .values()
+                        .stream()
+                        .map(this::serviceCalls)
+                        .toList();
+
+        List<Problem> problems = new ArrayList<>(outages.problems(now));
         // How callers work around a service matters only if they succeed.
-        byName(routes.stream(), Route::service)
+        byName(shared.stream(), MemberCalls::service)
                 .forEach(
                         (service, all) -> {
-                            if (all.stream().noneMatch(Route::isFailing)) {
+                            if (outages.errorsOf(service)
+                                    .filter(it -> it.finding().isSevere())
+                                    .isEmpty()) {
                                 detour(service, all)
                                         .or(() -> avoided(service, edges))
                                         .ifPresent(problems::add);
                             }
                         });
         unknownCalls().ifPresent(problems::add);
-        unreachableFallbacks().ifPresent(problems::add);
+        unreachableFallbacks(shared).ifPresent(problems::add);
         Instant since = starts.values().stream().max(Comparator.naturalOrder()).orElse(now);
         return new Diagnosis(
                 problems,
-                new CallGraph(now, members, sample.size(), List.copyOf(missing), since, edges));
+                new CallGraph(
+                        now, members, sample.size(), List.copyOf(missing), since, edges, services));
     }
 
-    /**
-     * Describes a route. If other callers succeed, its failures say nothing about the instances.
-     */
-    private Edge edge(Route route, boolean isOwnFault, Instant now) {
-        Summary sum = Route.sum(route.all());
+    private ServiceCalls serviceCalls(List<MemberCalls> all) {
+        return new ServiceCalls(
+                all.get(0).service(),
+                lastMinute(all),
+                Collections.max(startsOf(all)),
+                Chart.of(MemberCalls.sum(all), request().phase(), now));
+    }
+
+    private Figures lastMinute(List<MemberCalls> all) {
+        CallSeries series = MemberCalls.sum(all);
+        CallCounts it = series.between(0, CallSeries.MINUTE);
+        long uptime = Duration.between(Collections.min(startsOf(all)), now).toSeconds();
+        int seconds = uptime > 0 && uptime < CallSeries.MINUTE ? (int) uptime : CallSeries.MINUTE;
+        return new Figures(
+                it.calls(), seconds, it.errors(), it.declined(), series.waiting(), it.meanMillis());
+    }
+
+    private static List<Instant> startsOf(List<MemberCalls> all) {
+        return all.stream().map(it -> it.member().id().started()).toList();
+    }
+
+    private Edge edge(List<MemberCalls> all, Optional<BadCalls> errors) {
+        MemberCalls first = all.get(0);
+        // If other callers succeed, the failures of these say nothing about the instances.
+        List<MemberCalls> broken =
+                errors.filter(BadCalls::isOfCaller).map(BadCalls::affected).orElse(List.of());
         return new Edge(
-                route.caller(),
-                route.service(),
-                route.all().size(),
-                route.isFailing() ? route.troubled().size() : 0,
-                sum.calls(),
-                sum.failures(),
-                sum.averageMillis(),
-                now.minusMillis(sum.idleMillis()),
-                route.all().stream()
-                        .filter(it -> !isOwnFault || !route.troubled().contains(it))
-                        .flatMap(it -> faults(it.callee(), now))
+                first.application(),
+                first.service(),
+                all.size(),
+                errors.filter(it -> it.callers().contains(first.application())).isPresent(),
+                lastMinute(all),
+                now.minusMillis(
+                        all.stream().mapToLong(it -> it.callee().idleMillis()).min().orElseThrow()),
+                all.stream()
+                        .filter(it -> it.isShared() && !broken.contains(it))
+                        .flatMap(it -> faults(it.callee()))
                         .distinct()
                         .toList());
     }
 
     /** A caller that has not called since a process started knows only its predecessor. */
-    private Stream<FaultyInstance> faults(Callee callee, Instant now) {
-        Instant lastCall = now.minusMillis(callee.calls().idleMillis());
+    private Stream<FaultyInstance> faults(Callee callee) {
+        Instant lastCall = now.minusMillis(callee.idleMillis());
         List<FaultyInstance> found = new ArrayList<>();
         for (CallReport.Fault fault : callee.faults()) {
             for (CatalogEntry it : catalog.all(callee.service())) {
@@ -231,12 +267,9 @@ public final class CallSurvey {
         return found.stream();
     }
 
-    private static Optional<Problem> detour(String service, List<Route> routes) {
-        List<Report> diverted =
-                routes.stream()
-                        .flatMap(it -> it.all().stream())
-                        .filter(it -> !it.callee().detour().isEmpty())
-                        .toList();
+    private static Optional<Problem> detour(String service, List<MemberCalls> all) {
+        List<MemberCalls> diverted =
+                all.stream().filter(it -> !it.callee().detour().isEmpty()).toList();
         if (diverted.isEmpty()) {
             return Optional.empty();
         }
@@ -250,7 +283,7 @@ public final class CallSurvey {
                                 false,
                                 "Callers avoid the instances of " + service + ".",
                                 "Calls from "
-                                        + names(diverted.stream().map(Report::application))
+                                        + names(diverted.stream().map(MemberCalls::application))
                                         + " go to "
                                         + where
                                         + ".")
@@ -285,11 +318,10 @@ public final class CallSurvey {
                         .about(List.of(service), null));
     }
 
-    private Optional<Problem> unreachableFallbacks() {
-        List<Report> all =
+    private static Optional<Problem> unreachableFallbacks(List<MemberCalls> reports) {
+        List<MemberCalls> all =
                 reports.stream().filter(it -> it.callee().isFallbackUnreachable()).toList();
-        List<String> services =
-                List.copyOf(byName(all.stream(), it -> it.callee().service()).keySet());
+        List<String> services = List.copyOf(byName(all.stream(), MemberCalls::service).keySet());
         if (services.isEmpty()) {
             return Optional.empty();
         }
@@ -302,7 +334,7 @@ public final class CallSurvey {
                                         + names(services.stream())
                                         + " accepts no connection.",
                                 "If gossip were switched off, calls from "
-                                        + names(all.stream().map(Report::application))
+                                        + names(all.stream().map(MemberCalls::application))
                                         + " would fail. The log of the caller names the address.")
                         .about(services, null));
     }

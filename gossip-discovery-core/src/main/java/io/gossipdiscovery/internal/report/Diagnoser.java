@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.report;
 
+import static io.gossipdiscovery.internal.report.CatalogProblems.isHealthy;
 import static io.gossipdiscovery.internal.report.Sentences.byName;
 import static io.gossipdiscovery.internal.report.Sentences.names;
 import static io.gossipdiscovery.model.ProblemKind.CALLS_UNKNOWN;
@@ -15,6 +16,7 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.balancer.CallSeries;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.report.Explanation.Status;
 import io.gossipdiscovery.internal.report.TerminatedInstance.Cause;
@@ -49,13 +51,16 @@ import java.util.stream.Stream;
  */
 public final class Diagnoser {
     /** A fault counts as news for this time. Afterwards, a crashed instance is no problem. */
-    static final Duration RECENT = Duration.ofMinutes(15);
+    private static final Duration RECENT = Duration.ofMinutes(15);
 
     /** A member that replies again within this time has only had a pause. */
     private static final Duration LONG_SILENCE = Duration.ofSeconds(10);
 
     /** Views that agree again within this time have only waited for a synchronization. */
     private static final Duration LONG_DISAGREEMENT = Duration.ofSeconds(30);
+
+    /** How long a new instance may take from its start until its calls show in the figures. */
+    private static final Duration STARTUP = Duration.ofMinutes(2);
 
     private static final Set<InstanceState> PLANNED =
             Set.of(InstanceState.STARTING, InstanceState.OUT_OF_SERVICE);
@@ -108,14 +113,14 @@ public final class Diagnoser {
                 diagnoser.withCalls(
                         surveyed == null ? List.of(diagnoser.notAsked()) : surveyed.problems()));
         diagnoser.disagreement().ifPresent(all::add);
-        // The problems that affect calls keep their order.
-        all.sort(Comparator.comparingInt(it -> it.affectsCalls() ? -1 : it.kind().ordinal()));
+        // The problems that affect calls keep their order, and so do the milder ones about calls.
+        all.sort(
+                Comparator.comparingInt(
+                        it ->
+                                it.affectsCalls()
+                                        ? -2
+                                        : it.kind().isAboutCalls() ? -1 : it.kind().ordinal()));
         return new Diagnosis(all, surveyed == null ? null : surveyed.callGraph());
-    }
-
-    /** Returns whether one of the instances of a service is confirmed to be running and ready. */
-    public static boolean isHealthy(List<CatalogEntry> entries) {
-        return entries.stream().anyMatch(it -> it.isUp() && !it.state().mayHaveStopped());
     }
 
     private Optional<Problem> thisNode(@Nullable String failure, boolean isUnreached) {
@@ -161,7 +166,7 @@ public final class Diagnoser {
     private List<Problem> withCalls(List<Problem> ofCalls) {
         Map<String, Problem> unavailable = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         List<Problem> others = new ArrayList<>();
-        for (Problem it : ProblemTracker.snapshot(catalog, members)) {
+        for (Problem it : CatalogProblems.of(catalog, members)) {
             if (it.kind() == LAST_RESORT) {
                 unavailable.put(
                         it.subject(),
@@ -195,7 +200,7 @@ public final class Diagnoser {
                 // Calls to a misspelled name must not hide a real outage, unless they spread.
                 (it.affected().size() > 1 ? all : others).add(unknown(it));
             } else {
-                all.add(it);
+                all.add(withRollout(it));
             }
         }
         all.addAll(unavailable.values());
@@ -210,10 +215,11 @@ public final class Diagnoser {
                 cause.subject(),
                 cause.affectsCalls() || effect.affectsCalls(),
                 cause.summary(),
-                cause.kind() == NO_INSTANCE
-                        ? cause.detail() + " " + effect.detail()
-                        : effect.detail(),
+                (cause.kind() == NO_INSTANCE ? cause.detail() + " " : "")
+                        + (effect.kind().isAboutCalls() ? effect.summary() + " " : "")
+                        + effect.detail(),
                 cause.since(),
+                "",
                 cause.services(),
                 effect.affected());
     }
@@ -221,19 +227,62 @@ public final class Diagnoser {
     private Problem unknown(Problem it) {
         List<String> known = new ArrayList<>(services);
         catalog.sites().forEach(site -> known.addAll(site.services()));
-        String detail =
+        return it.withDetail(
                 it.detail()
                         + " Gossip knows no service of this name."
-                        + Sentences.suggestion(it.subject(), known);
-        return new Problem(
-                it.kind(),
-                it.subject(),
-                it.affectsCalls(),
-                it.summary(),
-                detail,
-                it.since(),
-                it.services(),
-                it.affected());
+                        + Sentences.suggestion(it.subject(), known));
+    }
+
+    /**
+     * Mentions a rollout: shortly before the calls changed, an instance of their subject started
+     * that replaces another one.
+     */
+    private Problem withRollout(Problem problem) {
+        Instant since = problem.since();
+        if (since == null) {
+            return problem;
+        }
+        Instant from = since.minus(STARTUP);
+        Instant to = since.plusSeconds(CallSeries.STEP_SECONDS);
+        return catalog.all(problem.subject()).stream()
+                .filter(
+                        it ->
+                                !it.isExternal()
+                                        && it.node().started().isAfter(from)
+                                        && it.node().started().isBefore(to))
+                .filter(it -> replacesAnother(it, from))
+                .max(Comparator.comparing(it -> it.node().started()))
+                .map(it -> (problem.subject() + " " + it.instance().version()).strip())
+                .map(
+                        it ->
+                                problem.withDetail(
+                                        problem.detail()
+                                                + " At about that time, "
+                                                + it
+                                                + " was rolled out."))
+                .orElse(problem);
+    }
+
+    /**
+     * Returns whether an older instance has another version, or has been stopped since the given
+     * time.
+     */
+    private boolean replacesAnother(CatalogEntry entry, Instant since) {
+        Instance instance = entry.instance();
+        Instant started = entry.node().started();
+        return catalog.all(instance.service()).stream()
+                        .anyMatch(
+                                it ->
+                                        it.node().started().isBefore(started)
+                                                && !it.instance()
+                                                        .version()
+                                                        .equals(instance.version()))
+                || terminated.getOrDefault(instance.service(), List.of()).stream()
+                        .anyMatch(
+                                it ->
+                                        it.node().started().isBefore(started)
+                                                && it.at().isAfter(since)
+                                                && !it.isCrash());
     }
 
     private @Nullable Instant unhealthySince(String service) {

@@ -2,10 +2,13 @@ package io.gossipdiscovery.internal.report;
 
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.InstanceFault;
+import io.gossipdiscovery.internal.report.CallGraph.Chart;
 import io.gossipdiscovery.internal.report.CallGraph.Edge;
 import io.gossipdiscovery.internal.report.CallGraph.FaultyInstance;
+import io.gossipdiscovery.internal.report.CallGraph.Figures;
 import io.gossipdiscovery.internal.report.CallGraph.Gap;
 import io.gossipdiscovery.internal.report.CallGraph.Missing;
+import io.gossipdiscovery.internal.report.CallGraph.ServiceCalls;
 import io.gossipdiscovery.internal.swim.message.Codec;
 import io.gossipdiscovery.model.ProblemKind;
 
@@ -23,6 +26,10 @@ import java.util.stream.Stream;
  */
 public record Diagnosis(List<Problem> problems, @Nullable CallGraph callGraph) {
 
+    private static final Figures ANY_FIGURES = new Figures(0, 0, 0, 0, 0, 0);
+    private static final Chart ANY_CHART =
+            new Chart(Instant.EPOCH, List.of(), List.of(), List.of(), List.of());
+
     Diagnosis readOrWrite(Codec codec) {
         return new Diagnosis(
                 codec.groups(
@@ -31,7 +38,14 @@ public record Diagnosis(List<Problem> problems, @Nullable CallGraph callGraph) {
                         Diagnosis::problem),
                 codec.optional(
                         callGraph,
-                        new CallGraph(Instant.EPOCH, 0, 0, List.of(), Instant.EPOCH, List.of()),
+                        new CallGraph(
+                                Instant.EPOCH,
+                                0,
+                                0,
+                                List.of(),
+                                Instant.EPOCH,
+                                List.of(),
+                                List.of()),
                         it -> codec.group(group -> graph(group, it))));
     }
 
@@ -48,6 +62,7 @@ public record Diagnosis(List<Problem> problems, @Nullable CallGraph callGraph) {
                 text(codec, it.summary()),
                 text(codec, it.detail()),
                 codec.optional(it.since(), Instant.EPOCH, since -> time(codec, since)),
+                text(codec, it.before()),
                 codec.list(it.services(), "", service -> text(codec, service)),
                 codec.list(it.affected(), "", caller -> text(codec, caller)));
     }
@@ -68,8 +83,12 @@ public record Diagnosis(List<Problem> problems, @Nullable CallGraph callGraph) {
                 time(codec, graph.since()),
                 codec.groups(
                         graph.edges(),
-                        new Edge("", "", 0, 0, 0, 0, 0, Instant.EPOCH, List.of()),
-                        Diagnosis::edge));
+                        new Edge("", "", 0, false, ANY_FIGURES, Instant.EPOCH, List.of()),
+                        Diagnosis::edge),
+                codec.groups(
+                        graph.services(),
+                        new ServiceCalls("", ANY_FIGURES, Instant.EPOCH, ANY_CHART),
+                        Diagnosis::service));
     }
 
     private static Edge edge(Codec codec, Edge edge) {
@@ -77,18 +96,41 @@ public record Diagnosis(List<Problem> problems, @Nullable CallGraph callGraph) {
                 text(codec, edge.caller()),
                 text(codec, edge.service()),
                 codec.count(edge.members()),
-                codec.count(edge.failingMembers()),
-                codec.varint(edge.calls()),
-                codec.varint(edge.failures()),
-                codec.varint(edge.millis()),
+                codec.flag(edge.failing()),
+                figures(codec, edge.lastMinute()),
                 time(codec, edge.lastCall()),
                 codec.groups(
                         edge.faults(),
-                        new FaultyInstance("", InstanceFault.FAILING),
+                        new FaultyInstance("", InstanceFault.FAILING_OUTLIER),
                         (group, it) ->
                                 new FaultyInstance(
                                         text(group, it.instance()),
-                                        group.constant(it.fault(), InstanceFault.FAILING))));
+                                        group.constant(
+                                                it.fault(), InstanceFault.FAILING_OUTLIER))));
+    }
+
+    private static ServiceCalls service(Codec codec, ServiceCalls it) {
+        Chart chart = it.chart();
+        return new ServiceCalls(
+                text(codec, it.service()),
+                figures(codec, it.lastMinute()),
+                time(codec, it.completeSince()),
+                new Chart(
+                        time(codec, chart.start()),
+                        codec.list(chart.calls(), 0L, codec::varint),
+                        codec.list(chart.failures(), 0L, codec::varint),
+                        codec.list(chart.declined(), 0L, codec::varint),
+                        codec.list(chart.millis(), 0L, codec::varint)));
+    }
+
+    private static Figures figures(Codec codec, Figures it) {
+        return new Figures(
+                codec.varint(it.calls()),
+                codec.count(it.seconds()),
+                codec.varint(it.failures()),
+                codec.varint(it.declined()),
+                codec.varint(it.waiting()),
+                codec.varint(it.millis()));
     }
 
     private static String text(Codec codec, String value) {

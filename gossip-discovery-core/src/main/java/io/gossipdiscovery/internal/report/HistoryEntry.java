@@ -68,8 +68,8 @@ public record HistoryEntry(
          */
         OUTLIER,
         /**
-         * This node has found that most calls of some application to a service fail. Recorded at
-         * most once per service in ten minutes.
+         * This node has found that too many calls to a service fail, are declined or are slow.
+         * Recorded at most once per service in ten minutes.
          */
         CALLS_FAILED,
 

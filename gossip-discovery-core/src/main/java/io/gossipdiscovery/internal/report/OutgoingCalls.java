@@ -1,14 +1,11 @@
 package io.gossipdiscovery.internal.report;
 
 import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.RecentCalls;
-import io.gossipdiscovery.internal.balancer.RecentCalls.Summary;
-import io.gossipdiscovery.internal.balancer.Streak;
+import io.gossipdiscovery.internal.balancer.CallWindow;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
+import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.report.CallReport.Callee;
 import io.gossipdiscovery.internal.report.CallReport.Fault;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,6 +15,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 
 /**
@@ -27,8 +26,8 @@ import java.util.function.Supplier;
 public final class OutgoingCalls {
 
     private static final Comparator<Callee> MOST_IMPORTANT_FIRST =
-            Comparator.comparing((Callee it) -> !it.streak().isFailing())
-                    .thenComparingLong(it -> it.calls().idleMillis());
+            Comparator.comparing((Callee it) -> !it.hasRecentErrors())
+                    .thenComparingLong(Callee::idleMillis);
 
     private final List<NamedBalancer> balancers;
 
@@ -36,12 +35,12 @@ public final class OutgoingCalls {
      * A gRPC channel drops its balancers when it is idle, but its last call must stay known. Beyond
      * {@link CallReport#MAX_SERVICES}, the oldest is dropped.
      */
-    private final Map<String, RecentCalls> closed = new ConcurrentHashMap<>();
+    private final Map<String, CallWindow> closed = new ConcurrentHashMap<>();
 
     private final Set<String> unreachableFallbacks = ConcurrentHashMap.newKeySet();
 
     private volatile String application = "";
-    private volatile Supplier<Map<String, RecentCalls>> lanes = Map::of;
+    private volatile Supplier<Map<String, CallWindow>> lanes = Map::of;
 
     /** Creates an instance that reads a live view of the node's load balancers. */
     public OutgoingCalls(List<NamedBalancer> balancers) {
@@ -57,7 +56,7 @@ public final class OutgoingCalls {
      * Sets the source of the calls to lanes, by names such as {@code orders@pr-42}. A node in a
      * lane also reports its marked calls to shared services in this way. It must not block.
      */
-    public void setLanes(Supplier<Map<String, RecentCalls>> lanes) {
+    public void setLanes(Supplier<Map<String, CallWindow>> lanes) {
         this.lanes = lanes;
     }
 
@@ -71,40 +70,41 @@ public final class OutgoingCalls {
 
     /** Keeps the calls of a load balancer that the node no longer has. */
     public synchronized void keep(NamedBalancer gone, long nowNanos) {
-        RecentCalls calls = gone.balancer().recentCalls();
-        if (idleMillis(calls, nowNanos) < idleMillis(closed.get(gone.service()), nowNanos)) {
-            closed.put(gone.service(), calls);
-        }
+        Comparator<CallWindow> byIdleTime = Comparator.comparingLong(it -> it.idleMillis(nowNanos));
+        closed.merge(gone.service(), gone.balancer().window(), BinaryOperator.minBy(byIdleTime));
         if (closed.size() > CallReport.MAX_SERVICES) {
-            closed.values()
-                    .remove(
-                            Collections.max(
-                                    closed.values(),
-                                    Comparator.comparingLong(it -> idleMillis(it, nowNanos))));
+            closed.values().remove(Collections.max(closed.values(), byIdleTime));
         }
     }
 
-    private static long idleMillis(@Nullable RecentCalls calls, long nowNanos) {
-        return calls == null
-                ? Long.MAX_VALUE
-                : calls.summary(nowNanos).map(Summary::idleMillis).orElse(Long.MAX_VALUE);
+    /** Returns the encoded report, with as many services as fit into a response. */
+    public byte[] answer(ReadOnlyRequest.Calls request, long nowNanos) {
+        CallReport report = report(request.phase(), nowNanos);
+        byte[] bytes = request.encodeResponse(report);
+        for (int kept = report.services().size() - 1; bytes.length > Limits.PAYLOAD_BYTES; kept--) {
+            bytes =
+                    request.encodeResponse(
+                            new CallReport(application, report.services().subList(0, kept), true));
+        }
+        return bytes;
     }
 
-    public CallReport report(long nowNanos) {
+    private CallReport report(int phase, long nowNanos) {
+        BiFunction<String, CallWindow, Callee> counted =
+                (service, it) ->
+                        new Callee(
+                                service,
+                                it.series(phase, nowNanos),
+                                it.idleMillis(nowNanos),
+                                it.latestError());
         List<Callee> all = new ArrayList<>();
         for (NamedBalancer it : balancers) {
-            it.balancer()
-                    .recentCalls()
-                    .summary(nowNanos)
-                    .ifPresent(calls -> all.add(describe(it, calls, nowNanos)));
+            all.add(withRouting(counted.apply(it.service(), it.balancer().window()), it, nowNanos));
         }
-        for (Map<String, RecentCalls> others : List.of(closed, lanes.get())) {
-            others.forEach(
-                    (service, it) ->
-                            it.summary(nowNanos)
-                                    .map(calls -> new Callee(service, calls))
-                                    .ifPresent(all::add));
+        for (Map<String, CallWindow> others : List.of(closed, lanes.get())) {
+            others.forEach((service, it) -> all.add(counted.apply(service, it)));
         }
+        all.removeIf(it -> it.idleMillis() == Long.MAX_VALUE);
         Map<String, Callee> byService = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         // A gateway may take a name from an untrusted request.
         all.stream()
@@ -113,27 +113,20 @@ public final class OutgoingCalls {
         return withinLimits(byService.values().stream().sorted(MOST_IMPORTANT_FIRST).toList());
     }
 
-    private Callee describe(NamedBalancer named, Summary calls, long nowNanos) {
+    private Callee withRouting(Callee calls, NamedBalancer named, long nowNanos) {
         Balancer<?> balancer = named.balancer();
-        Streak streak = balancer.recentCalls().streak(nowNanos);
         boolean lacksFallback = unreachableFallbacks.contains(named.service());
         // A balancer learns only from calls, so an idle one may not know that a fault has ended.
-        if (!streak.isFailing() && !balancer.recentCalls().isInUse(nowNanos)) {
-            return new Callee(named.service(), calls, streak, "", List.of(), lacksFallback);
+        if (!balancer.window().isInUse(nowNanos)) {
+            return calls.withRouting("", List.of(), lacksFallback);
         }
         String detour =
                 named.hasFallenBack().getAsBoolean() ? Callee.FALLBACK : balancer.failoverSite();
-        return new Callee(
-                named.service(),
-                calls,
-                streak,
-                detour,
-                faults(balancer, streak.isFailing()),
-                lacksFallback);
+        return calls.withRouting(detour, faults(balancer), lacksFallback);
     }
 
-    private static List<Fault> faults(Balancer<?> balancer, boolean isFailing) {
-        return balancer.faults(isFailing).entrySet().stream()
+    private static List<Fault> faults(Balancer<?> balancer) {
+        return balancer.faults().entrySet().stream()
                 .map(it -> new Fault(it.getKey().host(), it.getKey().port(), it.getValue()))
                 .filter(it -> CallReport.isName(it.host()))
                 .sorted(Comparator.comparing(Fault::host).thenComparingInt(Fault::port))
@@ -146,14 +139,7 @@ public final class OutgoingCalls {
         for (Callee it : all.subList(0, Math.min(all.size(), CallReport.MAX_SERVICES))) {
             List<Fault> faults = it.faults().stream().limit(room).toList();
             room -= faults.size();
-            kept.add(
-                    new Callee(
-                            it.service(),
-                            it.calls(),
-                            it.streak(),
-                            it.detour(),
-                            faults,
-                            it.isFallbackUnreachable()));
+            kept.add(it.withRouting(it.detour(), faults, it.isFallbackUnreachable()));
         }
         return new CallReport(application, kept, !kept.equals(all));
     }

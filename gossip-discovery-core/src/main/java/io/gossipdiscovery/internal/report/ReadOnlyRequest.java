@@ -72,7 +72,7 @@ public sealed interface ReadOnlyRequest<R> {
                         new Terminated(),
                         new Report(),
                         new Selections(Optional.empty()),
-                        new Calls(),
+                        new Calls(0),
                         new Diagnose());
         return codec.oneOf(kinds, request, (it, fields) -> it.readOrWrite(fields));
     }
@@ -250,8 +250,18 @@ public sealed interface ReadOnlyRequest<R> {
         }
     }
 
-    /** Asks which services the node's application calls, and how these calls end. */
-    record Calls() implements ReadOnlyRequest<CallReport> {
+    /**
+     * Asks which services the node's application calls, and how these calls end.
+     *
+     * @param phase an age in seconds at which a bucket must begin
+     */
+    record Calls(int phase) implements ReadOnlyRequest<CallReport> {
+
+        @Override
+        public Calls readOrWrite(Codec codec) {
+            return new Calls(codec.count(phase));
+        }
+
         @Override
         public CallReport readOrWrite(Codec codec, CallReport response) {
             return response.readOrWrite(codec);

@@ -5,6 +5,7 @@ import io.gossipdiscovery.internal.common.SimilarNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -28,6 +29,17 @@ public final class Sentences {
         }
         String last = parts.remove(parts.size() - 1);
         return parts.isEmpty() ? last : String.join(", ", parts) + " and " + last;
+    }
+
+    /** Returns a text such as "24 %". Only none is 0 %, and only all are 100 %. */
+    public static String percentage(long part, long all) {
+        long percent = Math.round(100.0 * part / all);
+        return part > 0 && percent == 0 ? "<1 %" : Math.min(percent, part < all ? 99 : 100) + " %";
+    }
+
+    /** Returns a text such as "40 ms" or "2.5 s". */
+    public static String duration(long millis) {
+        return millis < 1000 ? millis + " ms" : String.format(Locale.ROOT, "%.1f s", millis / 1e3);
     }
 
     /** Turns a clause into a sentence. */

@@ -180,7 +180,7 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
      * the peers respond with the given report.
      */
     Cost readCalls(int pages, int seconds, CallReport report) {
-        callReport = new ReadOnlyRequest.Calls().encodeResponse(report);
+        callReport = new ReadOnlyRequest.Calls(0).encodeResponse(report);
         SharedResult<Boolean> graph =
                 new SharedResult<>(
                         () -> {
@@ -188,13 +188,16 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
                                     new CallSurvey(
                                             state.members(),
                                             state.catalog(),
-                                            CallSurvey.SAMPLE_SIZE);
+                                            CallSurvey.SAMPLE_SIZE,
+                                            Instant.EPOCH);
                             List<NodeId> asked =
                                     survey.toAsk().stream()
                                             .map(Member::id)
                                             .filter(it -> !it.equals(self))
                                             .toList();
-                            var query = new Message.Query(now, DiagnosisSource.QUERY, new byte[0]);
+                            var query =
+                                    new Message.Query(
+                                            now, DiagnosisSource.QUERY, survey.request().encode());
                             handle(
                                     () ->
                                             swim.query(
@@ -339,7 +342,7 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
                 partner.receive(it.transport, self, it.bytes);
             } else if (packet.message() instanceof Message.Query query) {
                 receive(
-                        it.transport,
+                        TransportKind.TCP,
                         new NodeId(it.to, 1),
                         new Message.QueryResponse(query.sequence(), callReport));
             } else if (packet.message() instanceof Message.Ping ping) {

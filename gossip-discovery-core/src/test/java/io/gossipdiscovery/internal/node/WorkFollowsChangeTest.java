@@ -2,9 +2,10 @@ package io.gossipdiscovery.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.balancer.RecentCalls;
-import io.gossipdiscovery.internal.balancer.Streak;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Symptom;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.node.MeasuredNode.Cost;
 import io.gossipdiscovery.internal.report.CallReport;
 import io.gossipdiscovery.internal.report.CallSurvey;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -47,15 +49,24 @@ class WorkFollowsChangeTest {
         assertGrowth(MeasuredNode.among(20, 100), it -> it.change(10), 2, 1.2);
     }
 
-    /** The 1,000 members form 50 applications, each of which calls ten services. */
+    /**
+     * The 1,000 members form 50 applications, each of which calls ten services ten times a second.
+     */
     @Test
     void twentyOpenPagesCostOneSampleEveryTwoSeconds() {
         MeasuredNode node = MeasuredNode.among(1000, 1, 20);
+        Balancer<String> balancer =
+                new Balancer<>(it -> new Target(it, 80), () -> 0.5, Duration.ZERO, true);
+        long end = Duration.ofMinutes(15).toNanos();
+        for (long now = 0; now < end; now += 100_000_000) {
+            balancer.start("a", now).end(Outcome.SUCCESS, now + 40_000_000);
+        }
         var callee =
                 new CallReport.Callee(
                         "a-typical-name",
-                        new RecentCalls.Summary(3000, 2, 40, 10),
-                        new Streak(0, Symptom.ERROR, 0, 20),
+                        balancer.window().series(0, end),
+                        10,
+                        Symptom.ERROR,
                         "",
                         List.of(),
                         false);
@@ -72,7 +83,7 @@ class WorkFollowsChangeTest {
                 "Idle: %.1f packets a second. Pages add %.1f queries and %d bytes%n",
                 idlePackets, packets, bytes);
         assertThat(packets).isBetween(20.0, CallSurvey.SAMPLE_SIZE / 2.0);
-        assertThat(bytes).isLessThan(15_000);
+        assertThat(bytes).isLessThan(300_000);
     }
 
     @ParameterizedTest(name = "{0} instances on each member, {1} members for each service")

@@ -2,8 +2,9 @@ package io.gossipdiscovery.internal.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.balancer.RecentCalls.Summary;
-import io.gossipdiscovery.internal.balancer.Streak;
+import io.gossipdiscovery.internal.balancer.CallCounts;
+import io.gossipdiscovery.internal.balancer.CallSeries;
+import io.gossipdiscovery.internal.balancer.CallSeries.Bucket;
 import io.gossipdiscovery.internal.balancer.Symptom;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.report.CallGraph.Edge;
@@ -36,8 +37,6 @@ class CallSurveyTest {
 
     private static final Instant NOW = Instant.ofEpochMilli(2_000_000_000_000L);
 
-    private static final Streak FAILING = new Streak(9, Symptom.ERROR, 9_000, 10_000);
-
     private final List<Member> members = new ArrayList<>();
     private final Map<NodeId, List<Callee>> callees = new HashMap<>();
 
@@ -69,17 +68,18 @@ class CallSurveyTest {
 
     @Test
     void theMembersOfAnApplicationShareOneEdge() {
-        call(
-                "shop",
-                new Callee(
-                        "stock", new Summary(30, 30, 100, 5_000), FAILING, "", List.of(), false));
-        call("shop", new Callee("STOCK", new Summary(10, 0, 20, 1_000)));
-        call("shop", new Callee("stock", new Summary(5, 0, 0, 9_000)));
+        call("shop", callee("stock", 30, 30, 100, 5));
+        call("shop", callee("STOCK", 10, 0, 20, 1));
+        call("shop", callee("stock", 5, 0, 0, 9));
 
+        var figures = new CallGraph.Figures(45, 60, 30, 0, 0, 80);
         assertThat(graph().edges())
                 .containsExactly(
                         new Edge(
-                                "shop", "stock", 3, 1, 45, 30, 80, NOW.minusSeconds(1), List.of()));
+                                "shop", "stock", 3, true, figures, NOW.minusSeconds(1), List.of()));
+        assertThat(graph().services())
+                .map(CallGraph.ServiceCalls::lastMinute)
+                .containsExactly(figures);
     }
 
     @ParameterizedTest
@@ -140,7 +140,27 @@ class CallSurveyTest {
     }
 
     private void fail(String caller, String service) {
-        call(caller, new Callee(service, new Summary(9, 9, 1, 0), FAILING, "", List.of(), false));
+        call(caller, callee(service, 9, 9, 1, 0));
+    }
+
+    private static Callee callee(
+            String service, int calls, int errors, int millis, int idleSeconds) {
+        var counts =
+                new CallCounts(
+                        calls,
+                        errors,
+                        0,
+                        millis == 0 ? 0 : calls,
+                        0,
+                        1000L * millis * calls,
+                        0,
+                        0,
+                        0);
+        return new Callee(
+                service,
+                new CallSeries(List.of(new Bucket(5, 10, counts))),
+                1000L * idleSeconds,
+                Symptom.ERROR);
     }
 
     /** Adds a member, which has started after all others. */
@@ -160,7 +180,7 @@ class CallSurveyTest {
     }
 
     private CallSurvey survey() {
-        return new CallSurvey(members, CatalogSnapshot.empty(), CallSurvey.SAMPLE_SIZE);
+        return new CallSurvey(members, CatalogSnapshot.empty(), CallSurvey.SAMPLE_SIZE, NOW);
     }
 
     private CallGraph graph() {
@@ -171,6 +191,6 @@ class CallSurveyTest {
         CallSurvey survey = survey();
         survey.toAsk()
                 .forEach(it -> survey.add(it, new CallReport("", callees.get(it.id()), false)));
-        return survey.evaluate(NOW);
+        return survey.evaluate();
     }
 }

@@ -81,6 +81,7 @@ class DiagnoserTest {
                                 "Calls to tax fail.",
                                 "This affects billing, whose calls ended with an error. Further up, calls from orders and shop fail too.",
                                 fault,
+                                "0 %",
                                 List.of("tax"),
                                 List.of("billing", "orders", "shop")));
         routes.replaceAll((route, outcome) -> Outcome.SUCCESS);
@@ -319,7 +320,7 @@ class DiagnoserTest {
         if (call.isEmpty()) {
             balancer.foundNoInstance(nanos());
         } else if (!hanging.contains(route)) {
-            call.get().end(outcome, nanos());
+            call.get().end(outcome, nanos() + 10_000_000);
         }
     }
 
@@ -361,15 +362,21 @@ class DiagnoserTest {
     private Diagnosis survey() {
         CallSurvey survey =
                 new CallSurvey(
-                        List.copyOf(members.values()), keeper.catalog(), CallSurvey.SAMPLE_SIZE);
+                        List.copyOf(members.values()),
+                        keeper.catalog(),
+                        CallSurvey.SAMPLE_SIZE,
+                        now);
         for (Member it : survey.toAsk()) {
             if (silent.contains(it.name())) {
                 survey.add(it, CallGraph.Gap.SILENT);
             } else {
-                survey.add(it, new OutgoingCalls(balancers.get(it.name())).report(nanos()));
+                byte[] report =
+                        new OutgoingCalls(balancers.get(it.name()))
+                                .answer(survey.request(), nanos());
+                survey.add(it, survey.request().decodeResponse(report).orElseThrow());
             }
         }
-        return survey.evaluate(now);
+        return survey.evaluate();
     }
 
     private List<Problem> diagnose() {

@@ -1,14 +1,17 @@
 package io.gossipdiscovery.internal.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.CallCounts;
+import io.gossipdiscovery.internal.balancer.CallSeries;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.InstanceFault;
 import io.gossipdiscovery.internal.balancer.Outcome;
-import io.gossipdiscovery.internal.balancer.RecentCalls.Summary;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
+import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.internal.report.CallReport.Callee;
 import io.gossipdiscovery.internal.report.CallReport.Fault;
@@ -30,7 +33,7 @@ import java.util.stream.Stream;
 class OutgoingCallsTest {
 
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
-    private static final ReadOnlyRequest.Calls REQUEST = new ReadOnlyRequest.Calls();
+    private static final ReadOnlyRequest.Calls REQUEST = new ReadOnlyRequest.Calls(0);
 
     private final List<NamedBalancer> balancers = new ArrayList<>();
     private final OutgoingCalls calls = new OutgoingCalls(balancers);
@@ -48,8 +51,8 @@ class OutgoingCallsTest {
     void theLastCallOutlivesTheFiguresAndTheBalancer() {
         call(add("stock", "a"), "a", Outcome.SUCCESS, 3);
         assertThat(report().services())
-                .map(Callee::calls)
-                .containsExactly(new Summary(3, 0, 1000, 0));
+                .map(OutgoingCallsTest::sum)
+                .containsExactly(new CallCounts(3, 0, 0, 3, 0, 3_000_000, 0, 0, 0));
 
         calls.keep(balancers.remove(0), now);
         add("stock", "a");
@@ -57,8 +60,8 @@ class OutgoingCallsTest {
         now += Duration.ofDays(2).toNanos();
 
         assertThat(report().services())
-                .map(Callee::calls)
-                .containsExactly(new Summary(0, 0, 0, Duration.ofDays(2).toMillis()));
+                .map(OutgoingCallsTest::sum, Callee::idleMillis)
+                .containsExactly(tuple(CallCounts.NONE, Duration.ofDays(2).toMillis()));
     }
 
     @Test
@@ -71,10 +74,8 @@ class OutgoingCallsTest {
         }
 
         assertThat(report().services())
-                .map(it -> it.service() + " " + it.streak().isFailing() + " " + it.faults())
-                .containsExactly(
-                        "stock true " + List.of(new Fault("a", 80, InstanceFault.FAILING)),
-                        "cart false []");
+                .map(Callee::service, it -> sum(it).errors(), it -> sum(it).declined())
+                .containsExactly(tuple("stock", 20L, 0L), tuple("cart", 0L, 20L));
     }
 
     @Test
@@ -107,26 +108,28 @@ class OutgoingCallsTest {
     }
 
     @Test
-    void theLargestReportFits16Kilobytes() {
-        String[] hosts =
-                IntStream.range(0, 40)
-                        .mapToObj(it -> "%0128d".formatted(it))
-                        .toArray(String[]::new);
-        for (int i = 0; i < 200; i++) {
-            add("%0128d".formatted(i), hosts).foundNoInstance(now);
+    void aReportFitsIntoAResponseAndKeepsTheServicesWithErrors() {
+        List<Balancer<String>> all =
+                IntStream.range(0, 70).mapToObj(it -> add("%0128d".formatted(it), "a")).toList();
+        for (int second = 0; second < CallSeries.SECONDS; second++, now += SECOND) {
+            for (int i = 0; i < 5; i++) {
+                all.forEach(it -> it.start("a", now).end(Outcome.DECLINED, now + SECOND / 2));
+            }
         }
         add("x".repeat(5000)).foundNoInstance(now);
         add("line\nbreak").foundNoInstance(now);
-        Balancer<String> failing = add("stock", hosts);
-        Stream.of(hosts).forEach(host -> call(failing, host, Outcome.ERROR, 1));
-        calls.setApplication("a".repeat(128));
+        add("stock").foundNoInstance(now - 5 * SECOND);
 
-        CallReport report = report();
+        assertThat(calls.answer(REQUEST, now).length).isBetween(60_000, Limits.PAYLOAD_BYTES);
+        assertThat(report().isTruncated()).isTrue();
+        assertThat(report().services())
+                .map(Callee::service)
+                .hasSizeLessThan(CallReport.MAX_SERVICES)
+                .startsWith("stock");
+    }
 
-        assertThat(report.isTruncated()).isTrue();
-        assertThat(report.services()).hasSize(CallReport.MAX_SERVICES);
-        assertThat(report.services().get(0).faults()).hasSize(CallReport.MAX_FAULTS);
-        assertThat(REQUEST.encodeResponse(report).length).isLessThan(16 << 10);
+    private static CallCounts sum(Callee callee) {
+        return callee.series().between(0, CallSeries.SECONDS);
     }
 
     @Test
@@ -144,7 +147,7 @@ class OutgoingCallsTest {
                     .allMatch(
                             it ->
                                     TextSanitizer.isPrintable(it.service())
-                                            && it.calls().failures() <= it.calls().calls());
+                                            && sum(it).errors() <= sum(it).calls());
         }
     }
 
@@ -169,7 +172,6 @@ class OutgoingCallsTest {
     }
 
     private CallReport report() {
-        CallReport report = calls.report(now);
-        return REQUEST.decodeResponse(REQUEST.encodeResponse(report)).orElseThrow();
+        return REQUEST.decodeResponse(calls.answer(REQUEST, now)).orElseThrow();
     }
 }

@@ -159,7 +159,7 @@ class ProblemTrackerTest {
                 boolean onlySuspect =
                         router.select(catalog, "orders").instances().equals(List.of(suspect));
 
-                assertThat(ProblemTracker.snapshot(catalog, both))
+                assertThat(CatalogProblems.of(catalog, both))
                         .as("port %d, flapping %b", port, isFlapping)
                         .extracting(Problem::kind)
                         .isEqualTo(onlySuspect ? List.of(LAST_RESORT) : List.of());
@@ -423,7 +423,7 @@ class ProblemTrackerTest {
         set(7, List.of(), List.of(), List.of(), announced);
         run(1);
         link(State.DISCONNECTED, "");
-        assertThat(ProblemTracker.snapshot(catalog, List.copyOf(members.values())))
+        assertThat(CatalogProblems.of(catalog, List.copyOf(members.values())))
                 .extracting(Problem::kind)
                 .containsExactly(SITE_IMPAIRED, TCP_BLOCKED, BRIDGE_OPEN);
 

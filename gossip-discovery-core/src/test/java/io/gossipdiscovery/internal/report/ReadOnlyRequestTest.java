@@ -6,9 +6,10 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.balancer.CallCounts;
+import io.gossipdiscovery.internal.balancer.CallSeries;
+import io.gossipdiscovery.internal.balancer.CallSeries.Bucket;
 import io.gossipdiscovery.internal.balancer.InstanceFault;
-import io.gossipdiscovery.internal.balancer.RecentCalls;
-import io.gossipdiscovery.internal.balancer.Streak;
 import io.gossipdiscovery.internal.balancer.Symptom;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
@@ -57,8 +58,8 @@ class ReadOnlyRequestTest {
                         "050100",
                         new ReadOnlyRequest.Selections(Optional.of("s")),
                         "0503010173",
-                        new ReadOnlyRequest.Calls(),
-                        "0600",
+                        new ReadOnlyRequest.Calls(7),
+                        "060107",
                         new ReadOnlyRequest.Diagnose(),
                         "0700");
 
@@ -104,23 +105,30 @@ class ReadOnlyRequestTest {
         CallReport.Callee callee =
                 new CallReport.Callee(
                         "s",
-                        new RecentCalls.Summary(9, 8, 7, 6),
-                        new Streak(5, Symptom.TIMEOUT, 4, 3),
+                        new CallSeries(
+                                List.of(
+                                        new Bucket(
+                                                10,
+                                                15,
+                                                new CallCounts(9, 5, 4, 8, 7, 6, 3, 2, 1)))),
+                        6,
+                        Symptom.TIMEOUT,
                         "w",
                         List.of(fault),
                         true);
 
         assertFormat(
-                new ReadOnlyRequest.Calls(),
+                new ReadOnlyRequest.Calls(7),
                 new CallReport("a", List.of(callee), true),
                 more ->
                         "016101"
                                 + group(
-                                        "017309080706"
-                                                + "05010403"
+                                        "017301"
+                                                + group("0a05090805040706030201" + more)
+                                                + "0601"
                                                 + "0177"
                                                 + "01"
-                                                + group("0168005003" + more)
+                                                + group("0168005002" + more)
                                                 + "01"
                                                 + more)
                                 + "01"
@@ -139,8 +147,11 @@ class ReadOnlyRequestTest {
                         "a",
                         "b",
                         time,
+                        "0",
                         List.of("s"),
                         List.of("c"));
+        var figures = new CallGraph.Figures(9, 8, 7, 6, 5, 4);
+        var chart = new CallGraph.Chart(time, List.of(5L), List.of(4L), List.of(3L), List.of(2L));
         var fault = new CallGraph.FaultyInstance("i", InstanceFault.REFUSED);
         CallGraph graph =
                 new CallGraph(
@@ -149,7 +160,10 @@ class ReadOnlyRequestTest {
                         2,
                         List.of(new CallGraph.Missing("m", "a", CallGraph.Gap.INVALID)),
                         time,
-                        List.of(new CallGraph.Edge("c", "s", 2, 1, 9, 8, 7, time, List.of(fault))));
+                        List.of(
+                                new CallGraph.Edge(
+                                        "c", "s", 2, true, figures, time, List.of(fault))),
+                        List.of(new CallGraph.ServiceCalls("s", figures, time, chart)));
         UnaryOperator<String> problemBytes =
                 more ->
                         group(
@@ -157,16 +171,17 @@ class ReadOnlyRequestTest {
                                         + "01730101610162"
                                         + "01"
                                         + timeBytes
+                                        + "0130"
                                         + "010173"
                                         + "010163"
                                         + more);
         UnaryOperator<String> edgeBytes =
                 more ->
                         group(
-                                "016301730201090807"
+                                "016301730201090807060504"
                                         + timeBytes
                                         + "01"
-                                        + group("016903" + more)
+                                        + group("016902" + more)
                                         + more);
 
         assertFormat(
@@ -183,6 +198,13 @@ class ReadOnlyRequestTest {
                                                 + timeBytes
                                                 + "01"
                                                 + edgeBytes.apply(more)
+                                                + "01"
+                                                + group(
+                                                        "0173090807060504"
+                                                                + timeBytes
+                                                                + timeBytes
+                                                                + "0105010401030102"
+                                                                + more)
                                                 + more)
                                 + more);
         assertFormat(new ReadOnlyRequest.Diagnose(), Optional.empty(), more -> "00" + more);

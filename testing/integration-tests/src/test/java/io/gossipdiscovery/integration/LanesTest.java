@@ -365,11 +365,7 @@ class LanesTest {
                 var calls =
                         caller.getBean(ApplicationRouting.class)
                                 .balancer(service)
-                                .flatMap(
-                                        it ->
-                                                it.balancer()
-                                                        .recentCalls()
-                                                        .summary(System.nanoTime()));
+                                .flatMap(it -> it.balancer().window().summary(System.nanoTime()));
                 assertThat(calls.map(it -> it.failures()).orElse(0L)).as(service).isZero();
             }
         }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.report.CallGraph;
-import io.gossipdiscovery.internal.report.CallReport;
 import io.gossipdiscovery.internal.report.CallSurvey;
 import io.gossipdiscovery.internal.report.Diagnoser;
 import io.gossipdiscovery.internal.report.Diagnosis;
@@ -66,21 +65,23 @@ final class OpenPage {
     private CompletableFuture<Diagnosis> survey() {
         NodeProcess node = pod.process;
         Instant now = node.now();
-        CallSurvey survey = new CallSurvey(node.members(), node.catalog(), CallSurvey.SAMPLE_SIZE);
+        CallSurvey survey =
+                new CallSurvey(node.members(), node.catalog(), CallSurvey.SAMPLE_SIZE, now);
         Duration time = World.ROUND_TRIP;
         for (Member member : survey.toAsk()) {
             Pod asked = Objects.requireNonNull(shop.pods.get(member.id().address().host()));
             if (canAsk(asked)) {
-                CallReport report =
-                        new OutgoingCalls(asked.process.balancers()).report(node.nanoTime());
-                survey.add(member, throughBytes(new ReadOnlyRequest.Calls(), report));
+                byte[] report =
+                        new OutgoingCalls(asked.process.balancers())
+                                .answer(survey.request(), node.nanoTime());
+                survey.add(member, survey.request().decodeResponse(report).orElseThrow());
             } else {
                 survey.add(member, CallGraph.Gap.SILENT);
                 time = SharedResult.QUERY_TIMEOUT;
             }
         }
         CompletableFuture<Diagnosis> result = new CompletableFuture<>();
-        shop.world.in(time, () -> result.complete(survey.evaluate(now)));
+        shop.world.in(time, () -> result.complete(survey.evaluate()));
         return result;
     }
 

@@ -1,11 +1,11 @@
 package io.gossipdiscovery.system;
 
-import io.gossipdiscovery.internal.balancer.RecentCalls;
 import io.gossipdiscovery.internal.report.CallGraph.Edge;
 import io.gossipdiscovery.internal.report.CallReport;
 import io.gossipdiscovery.internal.report.CallSurvey;
 import io.gossipdiscovery.model.Member;
 
+import java.time.Duration;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -20,20 +20,20 @@ final class ReportedCalls {
     /** Checks the graph of a process, given the callers that would respond. */
     static void check(World world, NodeProcess asking, List<SimCaller> callers) {
         CallSurvey survey =
-                new CallSurvey(asking.members(), asking.catalog(), CallSurvey.SAMPLE_SIZE);
+                new CallSurvey(
+                        asking.members(), asking.catalog(), CallSurvey.SAMPLE_SIZE, asking.now());
         Map<String, SimCaller> asked = new HashMap<>();
         for (Member member : survey.toAsk()) {
             survey.add(member, CallReport.EMPTY);
             callers.forEach(
                     caller -> {
                         if (caller.process.self().equals(member.id())) {
-                            survey.add(member, caller.report());
+                            survey.add(member, caller.report(survey.request()));
                             asked.put(caller.process.host, caller);
                         }
                     });
         }
-        List<Edge> edges =
-                Objects.requireNonNull(survey.evaluate(asking.now()).callGraph()).edges();
+        List<Edge> edges = Objects.requireNonNull(survey.evaluate().callGraph()).edges();
         int made = asked.values().stream().mapToInt(it -> it.attempts.size()).sum();
         for (Edge edge : edges) {
             SimCaller caller = asked.get(edge.caller());
@@ -54,21 +54,12 @@ final class ReportedCalls {
     private static boolean matches(Edge edge, SimCaller caller) {
         Deque<Long> times = caller.attempts.get(edge.service());
         long now = caller.process.nanoTime();
-        long window = RecentCalls.SUMMARY_TIME.toNanos();
-        boolean isFailing =
-                caller.process.balancers().stream()
-                        .anyMatch(
-                                it ->
-                                        it.service().equals(edge.service())
-                                                && it.balancer()
-                                                        .recentCalls()
-                                                        .streak(now)
-                                                        .isFailing());
+        long window = Duration.ofMinutes(1).toNanos();
         return times != null
-                && edge.calls() <= times.stream().filter(it -> now - it < window).count()
-                && edge.calls()
+                && edge.lastMinute().calls()
+                        <= times.stream().filter(it -> now - it < window).count()
+                && edge.lastMinute().calls()
                         >= times.stream().filter(it -> now - it < window - 1_000_000_000).count()
-                && (edge.failingMembers() > 0 || !isFailing)
                 && edge.lastCall()
                         .equals(
                                 caller.process

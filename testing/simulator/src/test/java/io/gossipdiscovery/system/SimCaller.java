@@ -56,12 +56,10 @@ final class SimCaller {
     }
 
     /** Returns the report of this caller, after it has passed through its bytes. */
-    CallReport report() {
-        ReadOnlyRequest.Calls request = new ReadOnlyRequest.Calls();
+    CallReport report(ReadOnlyRequest.Calls request) {
         OutgoingCalls calls = new OutgoingCalls(process.balancers());
         calls.setApplication(process.host);
-        return request.decodeResponse(request.encodeResponse(calls.report(process.nanoTime())))
-                .orElseThrow();
+        return request.decodeResponse(calls.answer(request, process.nanoTime())).orElseThrow();
     }
 
     Set<String> services() {

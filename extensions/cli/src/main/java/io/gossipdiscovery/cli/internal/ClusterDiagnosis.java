@@ -9,7 +9,6 @@ import io.gossipdiscovery.internal.report.CallGraph.Missing;
 import io.gossipdiscovery.internal.report.CallReport;
 import io.gossipdiscovery.internal.report.CallSurvey;
 import io.gossipdiscovery.internal.report.Diagnosis;
-import io.gossipdiscovery.internal.report.ReadOnlyRequest;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;
@@ -46,17 +45,17 @@ public record ClusterDiagnosis(List<Problem> diagnosis, @Nullable CallGraph call
     public static ClusterDiagnosis ofAllCalls(ClusterClient cluster, ClusterView view)
             throws InterruptedException {
         Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        CallSurvey survey = new CallSurvey(view.members(), view.catalog(), Integer.MAX_VALUE);
+        CallSurvey survey = new CallSurvey(view.members(), view.catalog(), Integer.MAX_VALUE, now);
         Map<Address, CallReport> reports =
                 cluster.ask(
                         survey.toAsk().stream().map(it -> it.id().address()).toList(),
-                        (reader, node) -> reader.request(node, new ReadOnlyRequest.Calls()));
+                        (reader, node) -> reader.request(node, survey.request()));
         for (Member member : survey.toAsk()) {
             Optional.ofNullable(reports.get(member.id().address()))
                     .ifPresentOrElse(
                             it -> survey.add(member, it), () -> survey.add(member, Gap.SILENT));
         }
-        return of(survey.evaluate(now));
+        return of(survey.evaluate());
     }
 
     /** Keeps only the calls to and from a service, and the problems that may concern it. */
@@ -82,7 +81,13 @@ public record ClusterDiagnosis(List<Problem> diagnosis, @Nullable CallGraph call
         return new ClusterDiagnosis(
                 problems,
                 new CallGraph(
-                        all.time(), all.members(), all.asked(), all.missing(), all.since(), edges));
+                        all.time(),
+                        all.members(),
+                        all.asked(),
+                        all.missing(),
+                        all.since(),
+                        edges,
+                        all.services().stream().filter(it -> isIt.test(it.service())).toList()));
     }
 
     /** Returns a line for each problem. */
@@ -91,15 +96,7 @@ public record ClusterDiagnosis(List<Problem> diagnosis, @Nullable CallGraph call
     }
 
     private static String line(Problem problem) {
-        Instant since = problem.since();
-        String text =
-                since == null
-                        ? problem.text()
-                        : "%s (since %s). %s"
-                                .formatted(
-                                        problem.summary().replaceFirst("\\.$", ""),
-                                        since.truncatedTo(ChronoUnit.SECONDS),
-                                        problem.detail());
+        String text = problem.text();
         // The text says "this node", but the user has not chosen the node that answers.
         return problem.kind() == ProblemKind.NODE_IMPAIRED ? problem.subject() + ": " + text : text;
     }
@@ -108,7 +105,7 @@ public record ClusterDiagnosis(List<Problem> diagnosis, @Nullable CallGraph call
         return callGraph == null ? List.of() : callGraph.edges();
     }
 
-    /** Returns a line for each instance that a caller avoids, or whose calls fail. */
+    /** Returns a line for each instance that a caller avoids. */
     public List<String> faults() {
         return edges().stream()
                 .flatMap(

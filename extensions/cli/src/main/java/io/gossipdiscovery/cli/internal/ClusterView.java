@@ -6,7 +6,7 @@ import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.catalog.ClientView;
-import io.gossipdiscovery.internal.report.ProblemTracker;
+import io.gossipdiscovery.internal.report.CatalogProblems;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -36,7 +36,7 @@ public record ClusterView(Address node, List<Member> members, Catalog catalog) {
      * Returns the problems of the given kinds that the members and the catalog show by themselves.
      */
     public List<Problem> problems(Predicate<ProblemKind> kinds) {
-        return ProblemTracker.snapshot(catalog, members).stream()
+        return CatalogProblems.of(catalog, members).stream()
                 .filter(it -> kinds.test(it.kind()))
                 .toList();
     }

@@ -6,6 +6,7 @@ import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.common.ListChange;
 import io.gossipdiscovery.internal.common.LruMap;
+import io.gossipdiscovery.internal.report.CatalogProblems;
 import io.gossipdiscovery.internal.report.Diagnoser;
 import io.gossipdiscovery.internal.report.Explanation;
 import io.gossipdiscovery.internal.report.Explanation.Agreement;
@@ -165,8 +166,8 @@ public final class History implements MemberListener {
      */
     public void catalogChanged(CatalogSnapshot before, CatalogSnapshot after) {
         for (String service : after.changedSince(before)) {
-            boolean isHealthy = Diagnoser.isHealthy(after.all(service));
-            if (isHealthy != Diagnoser.isHealthy(before.all(service))) {
+            boolean isHealthy = CatalogProblems.isHealthy(after.all(service));
+            if (isHealthy != CatalogProblems.isHealthy(before.all(service))) {
                 synchronized (this) {
                     unhealthySince.compute(
                             service.toLowerCase(Locale.ROOT),

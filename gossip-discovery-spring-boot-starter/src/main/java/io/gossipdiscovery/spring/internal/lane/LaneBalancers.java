@@ -4,7 +4,7 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.RecentCalls;
+import io.gossipdiscovery.internal.balancer.CallWindow;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.BackgroundLog;
@@ -116,15 +116,15 @@ public final class LaneBalancers {
     }
 
     /** Returns the calls to instances of lanes, and this application's own if it is in a lane. */
-    private Map<String, RecentCalls> calls(Catalog catalog) {
+    private Map<String, CallWindow> calls(Catalog catalog) {
         dropEnded(catalog);
-        Map<String, RecentCalls> calls = new HashMap<>();
+        Map<String, CallWindow> calls = new HashMap<>();
         balancers.forEach(
                 (key, it) -> {
                     if (!catalog.inLane(key.service(), key.lane()).isEmpty()) {
-                        calls.put(key.toString(), it.balancer.recentCalls());
+                        calls.put(key.toString(), it.balancer.window());
                     } else if (key.lane().equals(ownLane)) {
-                        calls.put(key.service(), it.balancer.recentCalls());
+                        calls.put(key.service(), it.balancer.window());
                     }
                 });
         return calls;

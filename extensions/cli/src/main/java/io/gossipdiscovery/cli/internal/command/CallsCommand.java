@@ -99,11 +99,11 @@ final class CallsCommand extends ClusterCommand {
                     it.caller(),
                     it.members(),
                     it.service(),
-                    it.calls(),
-                    it.failures(),
-                    it.millis() == 0 ? "" : it.millis() + " ms",
+                    it.lastMinute().calls(),
+                    it.lastMinute().failures(),
+                    it.lastMinute().millis() + " ms",
                     it.lastCall().truncatedTo(ChronoUnit.SECONDS),
-                    it.failingMembers() > 0 ? "failing" : "");
+                    it.failing() ? "failing" : "");
         }
         return table;
     }
@@ -112,7 +112,7 @@ final class CallsCommand extends ClusterCommand {
         List<String> lines = new ArrayList<>(List.of("flowchart LR"));
         Map<String, String> ids = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (Edge it : calls.edges()) {
-            String arrow = it.failingMembers() > 0 ? " -. failing .-> " : " --> ";
+            String arrow = it.failing() ? " -. failing .-> " : " --> ";
             lines.add("    " + node(it.caller(), ids) + arrow + node(it.service(), ids));
         }
         calls.gaps().forEach(it -> lines.add("    %% " + it));

@@ -11,7 +11,7 @@ import io.gossipdiscovery.cli.internal.RecentlyTerminatedInstances;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.internal.catalog.Router;
-import io.gossipdiscovery.internal.report.Diagnoser;
+import io.gossipdiscovery.internal.report.CatalogProblems;
 import io.gossipdiscovery.internal.report.TerminatedInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
@@ -152,7 +152,7 @@ final class ServicesCommand extends ClusterCommand {
                         called(selection, it));
             }
             List<TerminatedInstance> ended = recentlyTerminated.ofService(service);
-            if (Diagnoser.isHealthy(catalog.all(service))) {
+            if (CatalogProblems.isHealthy(catalog.all(service))) {
                 ended = TerminatedInstance.dead(ended, entries);
             }
             ended.stream()

@@ -1,0 +1,71 @@
+package io.gossipdiscovery.internal.balancer;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The calls of the last 15 minutes in time buckets. Times are ages in seconds, because the clocks
+ * of the nodes differ. Immutable.
+ *
+ * @param buckets the newest first. Those without calls are left out
+ */
+public record CallSeries(List<Bucket> buckets) {
+
+    /** The age at which calls are forgotten. */
+    public static final int SECONDS = 15 * 60;
+
+    /** The length of the oldest buckets, and of a step in a chart. */
+    public static final int STEP_SECONDS = 30;
+
+    /** No bucket spans this age, so that the figures of the last minute are exact. */
+    public static final int MINUTE = 60;
+
+    /** The calls from an age, inclusive, to a greater one, exclusive. */
+    public record Bucket(int fromAge, int toAge, CallCounts counts) {}
+
+    /**
+     * Returns whether a bucket begins at an age. Buckets get longer with their age.
+     *
+     * @param phase an age at which a step begins. If it grows with the time, the buckets stay in
+     *     place from one series to the next
+     */
+    static boolean isBoundary(int age, int phase) {
+        int length = age < 10 ? 1 : age < 90 ? 5 : STEP_SECONDS;
+        return (age - phase) % length == 0 || age == MINUTE || age == SECONDS;
+    }
+
+    /** Adds up series that have the same phase. */
+    public static CallSeries sum(Stream<CallSeries> all) {
+        Map<Integer, Bucket> byAge = new TreeMap<>();
+        all.flatMap(it -> it.buckets.stream())
+                .forEach(
+                        it ->
+                                byAge.merge(
+                                        it.fromAge,
+                                        it,
+                                        (a, b) ->
+                                                new Bucket(
+                                                        a.fromAge,
+                                                        a.toAge,
+                                                        a.counts.plus(b.counts))));
+        return new CallSeries(List.copyOf(byAge.values()));
+    }
+
+    /** Adds up the buckets that begin at {@code fromAge} or later, and before {@code toAge}. */
+    public CallCounts between(int fromAge, int toAge) {
+        CallCounts sum = CallCounts.NONE;
+        for (Bucket it : buckets) {
+            if (it.fromAge >= fromAge && it.fromAge < toAge) {
+                sum = sum.plus(it.counts);
+            }
+        }
+        return sum;
+    }
+
+    /** Returns the number of calls that have been waiting for more than a second or two. */
+    public long waiting() {
+        return between(2, SECONDS).waiting();
+    }
+}

@@ -1,0 +1,136 @@
+package io.gossipdiscovery.internal.report;
+
+import static io.gossipdiscovery.internal.report.Sentences.byName;
+import static io.gossipdiscovery.internal.report.Sentences.names;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A {@link Finding} about the calls to one service, and whose calls these are.
+ *
+ * @param affected the members that have had such calls
+ * @param spared the members whose calls are good meanwhile. If there are none, the finding is about
+ *     the sum of all calls to the service
+ */
+record BadCalls(
+        String service, Finding finding, List<MemberCalls> affected, List<MemberCalls> spared) {
+
+    /**
+     * Judges the calls to a service. Their sum can hide one application or one member, so these are
+     * judged as well.
+     */
+    static Optional<BadCalls> among(List<MemberCalls> all, Measure measure) {
+        List<MemberCalls> suspects = new ArrayList<>();
+        for (List<MemberCalls> ofApplication :
+                byName(all.stream(), MemberCalls::application).values()) {
+            List<MemberCalls> single =
+                    ofApplication.stream()
+                            .filter(
+                                    it ->
+                                            judge(List.of(it), measure)
+                                                    .filter(Finding::isSevere)
+                                                    .isPresent())
+                            .toList();
+            boolean isWhole =
+                    standingOut(single, ofApplication, measure).isEmpty()
+                            && judge(ofApplication, measure).isPresent();
+            suspects.addAll(isWhole ? ofApplication : single);
+        }
+        return standingOut(suspects, all, measure)
+                .or(() -> judge(all, measure).map(it -> of(it, all, List.of())));
+    }
+
+    private static Optional<Finding> judge(List<MemberCalls> some, Measure measure) {
+        return Finding.in(MemberCalls.sum(some), measure);
+    }
+
+    /**
+     * Returns the finding about some members, if the calls of the others are good meanwhile, beyond
+     * chance.
+     */
+    private static Optional<BadCalls> standingOut(
+            List<MemberCalls> some, List<MemberCalls> all, Measure measure) {
+        List<MemberCalls> others = all.stream().filter(it -> !some.contains(it)).toList();
+        return judge(some, measure)
+                .filter(
+                        it -> {
+                            Share meanwhile = during(it, others);
+                            return meanwhile.value() < Finding.MIN_ERRORS
+                                    && meanwhile.evidenceOfDifference(it.change().now())
+                                            > Share.SIGNIFICANT;
+                        })
+                .map(it -> of(it, some, others));
+    }
+
+    private static BadCalls of(
+            Finding finding, List<MemberCalls> judged, List<MemberCalls> others) {
+        return new BadCalls(
+                judged.get(0).service(),
+                finding,
+                judged.stream().filter(it -> during(finding, List.of(it)).bad() > 0).toList(),
+                others.stream().filter(it -> during(finding, List.of(it)).calls() > 0).toList());
+    }
+
+    private static Share during(Finding finding, List<MemberCalls> some) {
+        return Share.sum(
+                finding.measure().sharesOf(MemberCalls.sum(some)).stream()
+                        .filter(it -> it.fromAge() < finding.change().now().toAge())
+                        .toList());
+    }
+
+    List<String> callers() {
+        return affected.stream().map(MemberCalls::application).distinct().toList();
+    }
+
+    /**
+     * Returns whether most calls of one application fail, while other calls to the service succeed.
+     */
+    boolean isOfCaller() {
+        return finding.isSevere() && !spared.isEmpty() && callers().size() == 1;
+    }
+
+    /** Returns the service, application or member to look at. */
+    String subject() {
+        if (!isOfCaller()) {
+            return service;
+        }
+        return affected.size() == 1 ? namesOf(affected, spared) : callers().get(0);
+    }
+
+    String summary() {
+        return finding.summary(
+                (spared.isEmpty() ? "" : "from " + namesOf(affected, spared) + " ")
+                        + "to "
+                        + service);
+    }
+
+    String detail() {
+        MemberCalls latest =
+                Collections.min(affected, Comparator.comparingLong(it -> it.callee().idleMillis()));
+        return finding.evidence(latest.callee().latestError())
+                + (spared.isEmpty()
+                        ? " This affects " + namesOf(affected, spared) + "."
+                        : " Of the calls from %s, %s %s."
+                                .formatted(
+                                        namesOf(spared, affected),
+                                        during(finding, spared).percentage(),
+                                        finding.measure().verb(false)));
+    }
+
+    /** Names a member instead of its application if that also has a member on the other side. */
+    private static String namesOf(List<MemberCalls> side, List<MemberCalls> otherSide) {
+        Set<String> divided = byName(otherSide.stream(), MemberCalls::application).keySet();
+        return names(
+                side.stream()
+                        .map(
+                                it ->
+                                        divided.contains(it.application())
+                                                ? it.member().name()
+                                                : it.application()));
+    }
+}

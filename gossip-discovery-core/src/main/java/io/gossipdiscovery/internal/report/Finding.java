@@ -1,0 +1,130 @@
+package io.gossipdiscovery.internal.report;
+
+import io.gossipdiscovery.internal.balancer.CallSeries;
+import io.gossipdiscovery.internal.balancer.Symptom;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Too many calls of a series are bad. This is the only rule that judges calls for people, whether
+ * they are those of one process or of the whole cluster.
+ *
+ * <p>Errors have an absolute standard, so a long outage never becomes normal. Declined and slow
+ * calls may be normal, so only a large rise counts.
+ */
+record Finding(Measure measure, Change change, CallSeries series) {
+
+    /** The share of errors from which there is a finding. */
+    static final double MIN_ERRORS = 0.05;
+
+    /** The share of errors that a healthy service may have. A finding exceeds it beyond chance. */
+    private static final double HEALTHY_ERRORS = 0.02;
+
+    /** How far the share of declined or slow calls must be above that of all earlier calls. */
+    private static final double LARGE_RISE = 0.3;
+
+    /**
+     * How long a finding outlasts the latest bad call, unless good ones end it. An open circuit
+     * breaker stops the calls, for one minute by default, although they still fail for the
+     * application.
+     */
+    static final int MEMORY_SECONDS = 120;
+
+    /** After this time without a call, a finding is told in the past tense. */
+    private static final int IDLE_SECONDS = 10;
+
+    static Optional<Finding> in(CallSeries series, Measure measure) {
+        List<Share> shares = measure.sharesOf(series);
+        if (shares.stream().noneMatch(it -> it.bad() > 0 && it.fromAge() < MEMORY_SECONDS)) {
+            return Optional.empty();
+        }
+        Change change = Change.in(shares);
+        Share now = change.now();
+        Finding finding = new Finding(measure, change, series);
+        boolean isFound;
+        if (measure == Measure.ERRORS) {
+            isFound =
+                    now.value() >= MIN_ERRORS
+                            && now.evidenceAgainst(HEALTHY_ERRORS) > Share.SIGNIFICANT;
+        } else {
+            Share earlier =
+                    Share.sum(shares.stream().filter(it -> it.fromAge() >= change.age()).toList());
+            isFound =
+                    change.isSeen()
+                            && now.value() >= earlier.value() + LARGE_RISE
+                            && !finding.wasNearTheLimit();
+        }
+        return isFound ? Optional.of(finding) : Optional.empty();
+    }
+
+    /**
+     * Calls that took 0.9 s and now take 1.1 s have all passed a limit, but have hardly changed.
+     */
+    private boolean wasNearTheLimit() {
+        return measure.seconds > 0 && 2 * meanMillis(change.before()) > 1000L * measure.seconds;
+    }
+
+    private long meanMillis(Share period) {
+        return series.between(period.fromAge(), period.toAge()).meanMillis();
+    }
+
+    /** Returns whether most calls fail. */
+    boolean isSevere() {
+        return measure == Measure.ERRORS && change.now().value() > 0.5;
+    }
+
+    private boolean isPast() {
+        return series.buckets().get(0).fromAge() >= IDLE_SECONDS && series.waiting() == 0;
+    }
+
+    /**
+     * Returns a sentence such as "24 % of the calls to stock fail."
+     *
+     * @param which a text such as "to stock"
+     */
+    String summary(String which) {
+        return "%s of the %s %s %s."
+                .formatted(
+                        change.now().percentage(),
+                        isPast() ? "latest calls" : "calls",
+                        which,
+                        measure.verb(isPast()));
+    }
+
+    /** Returns the earlier level, or an empty string if it is unknown. */
+    String before() {
+        return change.isSeen() ? change.before().percentage() : "";
+    }
+
+    /** Returns the counts behind the summary, as sentences. */
+    String evidence(Symptom latestError) {
+        Share now = change.now();
+        String counts = String.format(Locale.ROOT, "That is %,d of %,d", now.bad(), now.calls());
+        String how =
+                switch (measure) {
+                    case ERRORS -> ", of which the latest " + latestError.text() + ".";
+                    case DECLINED -> ", with a status such as 401, 404 or 429.";
+                    default ->
+                            (series.waiting() == 0
+                                            ? "."
+                                            : ", with " + series.waiting() + " still waiting.")
+                                    + durations();
+                };
+        return counts
+                + how
+                + (isPast() ? " No call has followed, as with an open circuit breaker." : "");
+    }
+
+    private String durations() {
+        long millis = meanMillis(change.now());
+        // While calls hang, only the quick ones have a duration.
+        return millis < 1000L * measure.seconds
+                ? ""
+                : " The mean duration has risen from %s to %s."
+                        .formatted(
+                                Sentences.duration(meanMillis(change.before())),
+                                Sentences.duration(millis));
+    }
+}
