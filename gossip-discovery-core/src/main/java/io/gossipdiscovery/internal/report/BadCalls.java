@@ -3,6 +3,10 @@ package io.gossipdiscovery.internal.report;
 import static io.gossipdiscovery.internal.report.Sentences.byName;
 import static io.gossipdiscovery.internal.report.Sentences.names;
 
+import io.gossipdiscovery.internal.balancer.CallSeries;
+import io.gossipdiscovery.internal.balancer.Symptom;
+import io.gossipdiscovery.model.ProblemKind;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -25,6 +29,13 @@ record BadCalls(
      * judged as well.
      */
     static Optional<BadCalls> among(List<MemberCalls> all, Measure measure) {
+        if (all.stream()
+                .allMatch(
+                        it ->
+                                measure.badOf(it.callee().series().between(0, CallSeries.SECONDS))
+                                        == 0)) {
+            return Optional.empty();
+        }
         List<MemberCalls> suspects = new ArrayList<>();
         for (List<MemberCalls> ofApplication :
                 byName(all.stream(), MemberCalls::application).values()) {
@@ -32,9 +43,10 @@ record BadCalls(
                     ofApplication.stream()
                             .filter(
                                     it ->
-                                            judge(List.of(it), measure)
-                                                    .filter(Finding::isSevere)
-                                                    .isPresent())
+                                            measure == Measure.ERRORS
+                                                    && Finding.in(it.callee().series(), measure)
+                                                            .filter(Finding::isSevere)
+                                                            .isPresent())
                             .toList();
             boolean isWhole =
                     standingOut(single, ofApplication, measure).isEmpty()
@@ -72,7 +84,20 @@ record BadCalls(
         return new BadCalls(
                 judged.get(0).service(),
                 finding,
-                judged.stream().filter(it -> during(finding, List.of(it)).bad() > 0).toList(),
+                judged.stream()
+                        .filter(
+                                it ->
+                                        finding.measure()
+                                                        .badOf(
+                                                                it.callee()
+                                                                        .series()
+                                                                        .between(
+                                                                                0,
+                                                                                finding.change()
+                                                                                        .before()
+                                                                                        .fromAge()))
+                                                > 0)
+                        .toList(),
                 others.stream().filter(it -> during(finding, List.of(it)).calls() > 0).toList());
     }
 
@@ -87,11 +112,28 @@ record BadCalls(
         return affected.stream().map(MemberCalls::application).distinct().toList();
     }
 
+    private Symptom latestError() {
+        return Collections.min(affected, Comparator.comparingLong(it -> it.callee().idleMillis()))
+                .callee()
+                .latestError();
+    }
+
+    ProblemKind kind() {
+        return finding.measure().kind;
+    }
+
+    /** Returns whether the calls are slow or time out. */
+    boolean areLate() {
+        return kind() == ProblemKind.CALLS_SLOW
+                || kind() == ProblemKind.CALLS_FAIL && latestError() == Symptom.TIMEOUT;
+    }
+
     /**
      * Returns whether most calls of one application fail, while other calls to the service succeed.
+     * Timeouts do not count, because the others may only be more patient.
      */
     boolean isOfCaller() {
-        return finding.isSevere() && !spared.isEmpty() && callers().size() == 1;
+        return finding.isSevere() && !spared.isEmpty() && callers().size() == 1 && !areLate();
     }
 
     /** Returns the service, application or member to look at. */
@@ -110,9 +152,7 @@ record BadCalls(
     }
 
     String detail() {
-        MemberCalls latest =
-                Collections.min(affected, Comparator.comparingLong(it -> it.callee().idleMillis()));
-        return finding.evidence(latest.callee().latestError())
+        return finding.evidence(latestError())
                 + (spared.isEmpty()
                         ? " This affects " + namesOf(affected, spared) + "."
                         : " Of the calls from %s, %s %s."

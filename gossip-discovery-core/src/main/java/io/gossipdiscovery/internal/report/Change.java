@@ -12,6 +12,9 @@ import java.util.List;
  */
 record Change(Share now, Share before, int age) {
 
+    /** A difference between two shares that is large at any level. */
+    static final double LARGE = 0.3;
+
     /** A shorter level is a glitch, such as the calls that were running on a killed instance. */
     private static final int MIN_SECONDS = 3;
 
@@ -19,37 +22,30 @@ record Change(Share now, Share before, int age) {
      * Finds the latest change in a series, whose newest bucket comes first.
      *
      * <p>The share varies during an outage, for example as circuit breakers open and close. So it
-     * has changed when it was last below half of its present level.
+     * has changed when it was last far below its present level: by half, or by {@link #LARGE}.
      */
     static Change in(List<Share> series) {
-        List<Share> levels = levels(series);
-        Share now = levels.isEmpty() ? Share.NONE : levels.get(0);
-        int age = now.toAge();
-        for (Share level : levels) {
-            if (2 * level.value() < now.value()) {
-                return new Change(now, level, age);
-            }
-            age = level.toAge();
-        }
-        return new Change(now, Share.NONE, age);
-    }
-
-    /** Divides a series into periods with a constant share, the newest first. */
-    private static List<Share> levels(List<Share> series) {
-        List<Share> levels = new ArrayList<>();
+        Share now = Share.NONE;
+        int age = 0;
         int endAge = 0;
         for (List<Share> rest = series; !rest.isEmpty(); ) {
             int length = lengthOfLatestLevel(rest);
             Share level = Share.sum(rest.subList(0, length));
-            // A single bucket between two levels has a part of each.
-            boolean isMixed = length == 1 && !levels.isEmpty() && rest.size() > 1;
-            if (level.toAge() - endAge > MIN_SECONDS && !isMixed) {
-                levels.add(level);
-            }
-            endAge = level.toAge();
             rest = rest.subList(length, rest.size());
+            // A single bucket between two levels has a part of each.
+            boolean isMixed = length == 1 && now.calls() > 0 && !rest.isEmpty();
+            boolean isLevel = level.toAge() - endAge > MIN_SECONDS && !isMixed;
+            endAge = level.toAge();
+            if (isLevel && now.calls() == 0) {
+                now = level;
+            }
+            if (level.value() >= Math.max(now.value() / 2, now.value() - LARGE)) {
+                age = endAge;
+            } else if (isLevel) {
+                return new Change(now, level, age);
+            }
         }
-        return levels;
+        return new Change(now, Share.NONE, age);
     }
 
     /**

@@ -22,9 +22,6 @@ record Finding(Measure measure, Change change, CallSeries series) {
     /** The share of errors that a healthy service may have. A finding exceeds it beyond chance. */
     private static final double HEALTHY_ERRORS = 0.02;
 
-    /** How far the share of declined or slow calls must be above that of all earlier calls. */
-    private static final double LARGE_RISE = 0.3;
-
     /**
      * How long a finding outlasts the latest bad call, unless good ones end it. An open circuit
      * breaker stops the calls, for one minute by default, although they still fail for the
@@ -36,27 +33,43 @@ record Finding(Measure measure, Change change, CallSeries series) {
     private static final int IDLE_SECONDS = 10;
 
     static Optional<Finding> in(CallSeries series, Measure measure) {
-        List<Share> shares = measure.sharesOf(series);
-        if (shares.stream().noneMatch(it -> it.bad() > 0 && it.fromAge() < MEMORY_SECONDS)) {
+        // Calls that hang may occupy all threads, so that no further ones start.
+        boolean mayHang = measure.seconds > 0 && series.waiting() > 0;
+        if (measure.badOf(series.between(0, MEMORY_SECONDS)) == 0 && !mayHang) {
             return Optional.empty();
         }
-        Change change = Change.in(shares);
+        List<Share> shares = measure.sharesOf(series);
+        return Optional.of(new Finding(measure, Change.in(shares), series))
+                .filter(
+                        it ->
+                                measure == Measure.ERRORS
+                                        ? it.exceedsStandard()
+                                        : it.isLargeRise(shares));
+    }
+
+    private boolean exceedsStandard() {
+        return change.now().value() >= MIN_ERRORS
+                && change.now().evidenceAgainst(HEALTHY_ERRORS) > Share.SIGNIFICANT;
+    }
+
+    private boolean isLargeRise(List<Share> shares) {
+        Share earlier =
+                Share.sum(shares.stream().filter(it -> it.fromAge() >= change.age()).toList());
+        return change.isSeen()
+                && change.now().value() >= earlier.value() + Change.LARGE
+                && areGoodCallsMissing()
+                && !wasNearTheLimit();
+    }
+
+    /**
+     * A batch of long calls adds bad calls to the good ones, whereas a fault takes good ones away.
+     */
+    private boolean areGoodCallsMissing() {
+        Share before = change.before();
         Share now = change.now();
-        Finding finding = new Finding(measure, change, series);
-        boolean isFound;
-        if (measure == Measure.ERRORS) {
-            isFound =
-                    now.value() >= MIN_ERRORS
-                            && now.evidenceAgainst(HEALTHY_ERRORS) > Share.SIGNIFICANT;
-        } else {
-            Share earlier =
-                    Share.sum(shares.stream().filter(it -> it.fromAge() >= change.age()).toList());
-            isFound =
-                    change.isSeen()
-                            && now.value() >= earlier.value() + LARGE_RISE
-                            && !finding.wasNearTheLimit();
-        }
-        return isFound ? Optional.of(finding) : Optional.empty();
+        double usualRate = (double) before.good() / (before.toAge() - before.fromAge());
+        double expected = usualRate * (now.toAge() - measure.seconds - 1);
+        return expected - now.good() > Math.max(Share.SIGNIFICANT, Change.LARGE * expected);
     }
 
     /**

@@ -39,19 +39,21 @@ enum Measure {
 
     private Share shareOf(Bucket bucket) {
         CallCounts counts = bucket.counts();
-        long bad =
-                switch (this) {
-                    case ERRORS -> counts.errors();
-                    case DECLINED -> counts.declined();
-                    case OVER_1_S -> counts.over1s();
-                    case OVER_4_S -> counts.over4s();
-                    case OVER_16_S -> counts.over16s();
-                };
         return new Share(
-                bad,
+                badOf(counts),
                 seconds == 0 ? counts.calls() : counts.timed(),
                 bucket.fromAge(),
                 bucket.toAge());
+    }
+
+    long badOf(CallCounts counts) {
+        return switch (this) {
+            case ERRORS -> counts.errors();
+            case DECLINED -> counts.declined();
+            case OVER_1_S -> counts.over1s();
+            case OVER_4_S -> counts.over4s();
+            case OVER_16_S -> counts.over16s();
+        };
     }
 
     /** Says what bad calls do or did, as the end of a sentence. */

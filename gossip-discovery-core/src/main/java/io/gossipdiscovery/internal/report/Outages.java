@@ -83,7 +83,7 @@ final class Outages {
         return all.stream()
                 .filter(
                         it ->
-                                it.finding().measure() == Measure.ERRORS
+                                it.kind() == ProblemKind.CALLS_FAIL
                                         && it.service().equalsIgnoreCase(service))
                 .findAny();
     }
@@ -122,16 +122,21 @@ final class Outages {
         return chain;
     }
 
-    /**
-     * Returns whether the outer calls go to the same service, go to a caller of it, or come from
-     * the same broken caller.
-     */
+    /** Returns whether the inner calls can be the reason for the outer ones. */
     private boolean leadsTo(BadCalls inner, BadCalls outer) {
-        return inner.service().equalsIgnoreCase(outer.service())
-                || inner.isOfCaller() && inner.callers().equals(outer.callers())
-                || inner.callers().stream()
-                        .anyMatch(
-                                it -> offered.getOrDefault(it, Set.of()).contains(outer.service()));
+        boolean areAlike = inner.kind() == outer.kind() || inner.areLate() && outer.areLate();
+        boolean fails = outer.kind() == ProblemKind.CALLS_FAIL;
+        if (inner.service().equalsIgnoreCase(outer.service())) {
+            return areAlike || fails;
+        }
+        boolean isNext =
+                inner.callers().stream()
+                                .anyMatch(
+                                        it ->
+                                                offered.getOrDefault(it, Set.of())
+                                                        .contains(outer.service()))
+                        || inner.isOfCaller() && inner.callers().equals(outer.callers());
+        return isNext && (areAlike || fails && inner.kind() == ProblemKind.CALLS_DECLINED);
     }
 
     private static boolean beganTogether(Finding inner, Finding outer) {
@@ -152,7 +157,10 @@ final class Outages {
         String subject = outage.origin().subject();
         List<BadCalls> own =
                 outage.chain.stream()
-                        .filter(it -> it.subject().equals(subject))
+                        .filter(
+                                it ->
+                                        it.subject().equals(subject)
+                                                && it.isOfCaller() == outage.origin().isOfCaller())
                         .sorted(Comparator.comparing(it -> it.finding().measure()))
                         .toList();
         BadCalls first = own.get(0);
@@ -162,13 +170,13 @@ final class Outages {
                 .filter(it -> !own.contains(it))
                 .max(
                         Comparator.comparing((BadCalls it) -> it.finding().isSevere())
-                                .thenComparing(it -> it.finding().measure() == Measure.ERRORS)
+                                .thenComparing(it -> it.kind() == ProblemKind.CALLS_FAIL)
                                 .thenComparing(outage.chain::indexOf))
                 .ifPresent(it -> detail.add("Further up, " + it.summary()));
         Change change = first.finding().change();
         boolean isDated = change.before().fromAge() - change.age() <= CallSeries.MINUTE;
         return new Problem(
-                first.isOfCaller() ? ProblemKind.CALLER_FAILS : first.finding().measure().kind,
+                first.isOfCaller() ? ProblemKind.CALLER_FAILS : first.kind(),
                 subject,
                 outage.isSevere(),
                 first.summary(),

@@ -30,6 +30,10 @@ record Share(long bad, long calls, int fromAge, int toAge) {
                 Math.max(toAge, other.toAge));
     }
 
+    long good() {
+        return calls - bad;
+    }
+
     /** Returns the share from 0 to 1. */
     double value() {
         return calls == 0 ? 0 : (double) bad / calls;
@@ -40,7 +44,7 @@ record Share(long bad, long calls, int fromAge, int toAge) {
      * log-likelihood ratio).
      */
     double evidenceAgainst(double share) {
-        return term(bad, share) + term(calls - bad, 1 - share);
+        return term(bad, share) + term(good(), 1 - share);
     }
 
     private double term(long count, double share) {
@@ -49,7 +53,10 @@ record Share(long bad, long calls, int fromAge, int toAge) {
 
     /** Returns how much better two shares explain these calls and others than a common one. */
     double evidenceOfDifference(Share other) {
-        double common = plus(other).value();
+        if (bad * other.calls == other.bad * calls) {
+            return 0;
+        }
+        double common = (double) (bad + other.bad) / (calls + other.calls);
         return evidenceAgainst(common) + other.evidenceAgainst(common);
     }
 

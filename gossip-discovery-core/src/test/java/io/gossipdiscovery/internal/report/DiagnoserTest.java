@@ -70,7 +70,7 @@ class DiagnoserTest {
         Instant fault = now;
 
         fail("shop-1 orders", "orders-1 billing", "billing-1 tax");
-        pass(3);
+        pass(4);
 
         assertThat(diagnose())
                 .containsExactly(
@@ -78,8 +78,8 @@ class DiagnoserTest {
                                 CALLS_FAIL,
                                 "tax",
                                 true,
-                                "Calls to tax fail.",
-                                "This affects billing, whose calls ended with an error. Further up, calls from orders and shop fail too.",
+                                "100 % of the calls to tax fail.",
+                                "That is 8 of 8, of which the latest ended with an error. This affects billing. Further up, 100 % of the calls to orders fail.",
                                 fault,
                                 "0 %",
                                 List.of("tax"),
@@ -111,8 +111,8 @@ class DiagnoserTest {
                 .containsExactly(tuple(CALLER_FAILS, "orders"));
         assertThat(texts())
                 .containsExactly(
-                        "Calls from orders to billing fail. These calls ended with an error, but calls from cart and shop succeed."
-                                + " Look at orders, and at the endpoints that it calls. Further up, calls from shop fail too.");
+                        "100 % of the calls from orders to billing fail (since 2030-01-01T00:01:00Z; before: 0 %). That is 10 of 10, of which the latest ended with an error."
+                                + " Of the calls from shop and cart, 0 % fail. Further up, 100 % of the calls to orders fail.");
         assertThat(survey().callGraph().edges())
                 .filteredOn(it -> it.service().equals("billing"))
                 .allMatch(it -> it.faults().isEmpty());
@@ -128,7 +128,8 @@ class DiagnoserTest {
 
         assertThat(diagnose())
                 .map(Problem::subject, Problem::summary)
-                .containsExactly(tuple("orders-2", "Calls from orders-2 to billing fail."));
+                .containsExactly(
+                        tuple("orders-2", "100 % of the calls from orders-2 to billing fail."));
     }
 
     @Test
@@ -142,8 +143,8 @@ class DiagnoserTest {
 
         assertThat(texts())
                 .containsExactly(
-                        "The latest calls to tax failed. This affects orders, whose calls ended with an error."
-                                + " No call has followed, as with an open circuit breaker. Further up, calls from shop fail too.");
+                        "100 % of the latest calls to tax failed (since 2030-01-01T00:01:00Z; before: 0 %). That is 4 of 4, of which the latest ended with an error."
+                                + " No call has followed, as with an open circuit breaker. This affects orders. Further up, 100 % of the calls to orders fail.");
     }
 
     @Test
@@ -157,17 +158,16 @@ class DiagnoserTest {
 
         assertThat(diagnose())
                 .map(it -> it.subject() + " " + it.affected())
-                .containsExactly("orders [shop]", "tax [cart, orders]");
-        assertThat(texts().get(0)).endsWith("Calls from orders to tax fail too.");
+                .containsExactly("orders [shop]", "tax [orders, cart]");
     }
 
     @Test
     void aServiceThatHangsIsNamedAlthoughItsCallerHasNoTimeout() {
         work("shop-1 orders", "orders-1 tax");
 
-        fail("shop-1 orders");
+        routes.put(List.of("shop-1", "orders"), Outcome.TIMEOUT);
         hanging.add(List.of("orders-1", "tax"));
-        pass(5);
+        pass(10);
 
         assertThat(diagnose())
                 .map(Problem::kind, Problem::subject)
@@ -175,13 +175,64 @@ class DiagnoserTest {
     }
 
     @Test
-    void slowCallsAloneAreNoProblem() {
+    void aHangStaysListedAfterItHasTakenAllThreads() {
         work("orders-1 tax");
-
         hanging.add(List.of("orders-1", "tax"));
-        pass(60);
+        pass(10);
+        routes.clear();
+        pass(300);
 
-        assertThat(diagnose()).isEmpty();
+        assertThat(diagnose())
+                .map(Problem::summary, Problem::detail, Problem::affectsCalls)
+                .containsExactly(
+                        tuple(
+                                "100 % of the calls to tax take over 1 s.",
+                                "That is 20 of 20, with 20 still waiting. This affects orders.",
+                                false));
+    }
+
+    @Test
+    void aServiceThatDeclinesCallsIsTheOriginOfTheErrorsAboveIt() {
+        work("shop-1 orders", "orders-1 tax");
+        fail("shop-1 orders");
+        routes.put(List.of("orders-1", "tax"), Outcome.DECLINED);
+        pass(10);
+
+        assertThat(diagnose())
+                .map(Problem::summary, Problem::affectsCalls)
+                .containsExactly(tuple("100 % of the calls to tax are declined.", true));
+    }
+
+    @Test
+    void aLongOutageKeepsItsTimeWhileTheWindowHasItAndNeverBecomesNormal() {
+        work("shop-1 orders", "orders-1 tax");
+        Instant fault = now;
+        fail("shop-1 orders", "orders-1 tax");
+        for (int i = 0; i < 100; i++) {
+            pass(7);
+            assertThat(diagnose()).map(Problem::since).containsExactly(fault);
+        }
+        pass(300);
+
+        assertThat(diagnose())
+                .map(Problem::summary, Problem::since, Problem::before)
+                .containsExactly(tuple("100 % of the calls to tax fail.", null, ""));
+    }
+
+    @Test
+    void onlyARolloutAtThatTimeIsMentioned() {
+        work("orders-1 tax", "shop-1 cart");
+        start("cart-2");
+        set("cart-1", MemberStatus.LEFT, InstanceStatus.DRAINING);
+        pass(200);
+        start("tax-2");
+        set("tax-1", MemberStatus.LEFT, InstanceStatus.DRAINING);
+        fail("orders-1 tax", "shop-1 cart");
+        pass(5);
+
+        assertThat(diagnose())
+                .map(Problem::subject, it -> it.detail().endsWith("was rolled out."))
+                .containsExactlyInAnyOrder(tuple("tax", true), tuple("cart", false));
     }
 
     @Test
@@ -204,7 +255,10 @@ class DiagnoserTest {
         assertThat(diagnose())
                 .map(Problem::text, Problem::since, Problem::affectsCalls)
                 .containsExactly(
-                        tuple("tax has no healthy instance. Its instance is down.", fault, true));
+                        tuple(
+                                "tax has no healthy instance (since 2030-01-01T00:00:00Z). Its instance is down.",
+                                fault,
+                                true));
     }
 
     @Test
@@ -215,13 +269,13 @@ class DiagnoserTest {
                 .containsExactly(tuple(NO_INSTANCE, false));
 
         fail("orders-1 tax");
-        pass(1);
+        pass(4);
 
         assertThat(diagnose())
                 .map(Problem::text, Problem::affectsCalls)
                 .containsExactly(
                         tuple(
-                                "tax has no instance. The last one, tax-1, was stopped. This affects orders, whose calls found no instance.",
+                                "tax has no instance (since 2030-01-01T00:00:00Z). The last one, tax-1, was stopped. 100 % of the calls to tax fail. That is 8 of 8, of which the latest found no instance. This affects orders.",
                                 true));
     }
 
@@ -232,7 +286,7 @@ class DiagnoserTest {
         pass(60);
 
         fail("shop-1 biling");
-        pass(1);
+        pass(4);
 
         assertThat(diagnose()).map(Problem::subject).containsExactly("tax", "biling");
         assertThat(texts().get(1)).endsWith("Did you mean billing?");

@@ -113,7 +113,7 @@ class OutgoingCallsTest {
                 IntStream.range(0, 70).mapToObj(it -> add("%0128d".formatted(it), "a")).toList();
         for (int second = 0; second < CallSeries.SECONDS; second++, now += SECOND) {
             for (int i = 0; i < 5; i++) {
-                all.forEach(it -> it.start("a", now).end(Outcome.DECLINED, now + SECOND / 2));
+                all.forEach(it -> it.start("a", now - 20 * SECOND).end(Outcome.DECLINED, now));
             }
         }
         add("x".repeat(5000)).foundNoInstance(now);

@@ -80,19 +80,20 @@ class ProblemTrackerTest {
 
     @ParameterizedTest
     @EnumSource(names = {"ERROR", "TIMEOUT"})
-    void instancesThatAllFailAlikeAreAProblemWithin30Seconds(Outcome outcome) {
+    void instancesThatAllFailAlikeAreAProblemWithin20Seconds(Outcome outcome) {
         run(1);
         run(2);
         call(120, 10, () -> Outcome.SUCCESS);
 
-        call(20, 10, () -> outcome);
+        call(10, 10, () -> outcome);
         assertThat(problems).isEmpty();
         call(10, 10, () -> outcome);
 
         assertThat(problems)
                 .extracting(
                         Problem::kind, Problem::subject, Problem::affectsCalls, Problem::summary)
-                .containsExactly(tuple(CALLS_FAIL, "orders", true, "Most calls to orders fail."));
+                .containsExactly(
+                        tuple(CALLS_FAIL, "orders", true, "100 % of the calls to orders fail."));
     }
 
     @ParameterizedTest
@@ -215,10 +216,11 @@ class ProblemTrackerTest {
     void theProblemEndsWhenTheCallsStop() {
         run(1);
         call(60, 10, () -> Outcome.ERROR);
-        pass(25);
+
+        pass(120);
         assertThat(problems).isNotEmpty();
 
-        pass(15);
+        pass(40);
 
         assertThat(problems).isEmpty();
     }
@@ -234,32 +236,31 @@ class ProblemTrackerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {15, 60, 600})
-    void rareCallsAreOneProblemFromTheThirdFailureToTheFirstSuccess(int pauseSeconds) {
+    @ValueSource(ints = {15, 60, 110})
+    void rareCallsAreOneProblemFromTheThirdFailureUntilCallsSucceed(int pauseSeconds) {
         run(1);
         for (int i = 1; i <= 8; i++) {
             call(1, 1, () -> Outcome.ERROR);
-            assertThat(problems).hasSize(i < 3 ? 0 : 1);
             pass(pauseSeconds - 1);
+            assertThat(problems).hasSize(i < 3 ? 0 : 1);
         }
         assertThat(changes).isOne();
 
-        call(1, 1, () -> Outcome.SUCCESS);
-        pass(10);
+        for (int i = 0; i < 10; i++) {
+            call(1, 1, () -> Outcome.SUCCESS);
+            pass(pauseSeconds - 1);
+        }
 
         assertThat(problems).isEmpty();
     }
 
     @Test
-    void oneBurstOfFailuresIsNoProblemButTheNextOneIs() {
+    void aBurstOfFailuresIsNoProblem() {
         run(1);
         call(3, 100, () -> Outcome.ERROR);
-        pass(120);
+        call(120, 10, () -> Outcome.SUCCESS);
+
         assertThat(changes).isZero();
-
-        call(1, 100, () -> Outcome.ERROR);
-
-        assertThat(problems).extracting(Problem::kind).containsExactly(CALLS_FAIL);
     }
 
     @ParameterizedTest

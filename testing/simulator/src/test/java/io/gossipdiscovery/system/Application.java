@@ -17,8 +17,17 @@ final class Application {
     /** The number of requests that a pod handles at a time. Further ones wait. */
     final int threads;
 
+    /** The share of the requests that get the status 404, which their callers expect. */
+    double notFound;
+
     /** An endpoint makes its calls one after the other. */
     record Endpoint(Application owner, List<Dependency> calls) {
+
+        /** Returns the number of requests that one request causes, including itself. */
+        int requests() {
+            return 1 + calls.stream().mapToInt(it -> it.target.requests()).sum();
+        }
+
         @Override
         public boolean equals(@Nullable Object other) {
             return this == other;

@@ -16,6 +16,12 @@ final class Incident {
         ERRORS,
         /** Three requests in four get an error. */
         MOSTLY_ERRORS,
+        /** One request in five gets an error. */
+        SOME_ERRORS,
+        /** All requests get the status 401, which their callers turn into an error. */
+        DECLINES,
+        /** Requests succeed after a little more than a second. */
+        SLOWER,
         /** Requests wait for a locked database, and get an error after 30 seconds. */
         HANGS,
         /** Requests succeed after some seconds. */
@@ -69,6 +75,6 @@ final class Incident {
 
     @Override
     public String toString() {
-        return kind + " in " + (pods.isEmpty() ? broken : pods);
+        return kind + " in " + (pods.isEmpty() ? broken : pods) + " at " + began.toSeconds() + " s";
     }
 }

@@ -1,32 +1,36 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.report.Diagnosis;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.system.Incident.Kind;
 import io.gossipdiscovery.system.Pod.Attempt;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * One generated incident, watched on the page of a pod that it does not break. The run begins with
- * a clean rolling update, and ends some minutes after the repair.
+ * a healthy time with a rolling update, and ends when the page is calm again after the repair.
  */
 final class IncidentRun {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     /** After this time, the first entry should name what is broken. */
-    private static final Duration TIME_TO_NAME = Duration.ofSeconds(30);
+    private static final Duration TIME_TO_NAME = Duration.ofSeconds(60);
 
     /** After this time, the page must say that all calls of a busy caller fail. */
-    static final Duration TIME_TO_TELL = Duration.ofSeconds(15);
+    private static final Duration TIME_TO_TELL = Duration.ofSeconds(15);
 
     /** A circuit breaker may stay open for a minute, and its failures are remembered for two. */
     private static final Duration ALL_CLEAR = Duration.ofSeconds(240);
@@ -40,50 +44,41 @@ final class IncidentRun {
     /** Since when all calls of a busy caller to a service have failed. */
     private final Map<List<String>, Duration> failingSince = new HashMap<>();
 
-    private final Set<List<String>> told = new HashSet<>();
-    private final Set<List<String>> hidden = new HashSet<>();
-    private final List<Duration> delays = new ArrayList<>();
+    private final Map<Sabotage, Score> scores;
+    private final Map<Sabotage, String> wrongFigures = new EnumMap<>(Sabotage.class);
+    private final Map<Sabotage, String> wrongTimes = new EnumMap<>(Sabotage.class);
+    private int surveys;
 
-    /**
-     * How well the page has done. A false statement is no result, but a failure of the run.
-     *
-     * @param polls how often the page was read while the fault had made most calls of some caller
-     *     fail, and had lasted long enough to be named
-     * @param misses how often its first entry then did not name the broken application
-     * @param firstMiss what it said instead
-     * @param delays for each busy caller whose calls all failed, the time until the page said so
-     * @param isHidden whether a circuit breaker has hidden the failures of such a caller
-     * @param hasChanceAlarm whether a series of the usual failures has caused an alarm
-     */
-    record Result(
-            int polls,
-            int misses,
-            String firstMiss,
-            List<Duration> delays,
-            boolean isHidden,
-            boolean hasChanceAlarm) {}
-
-    IncidentRun(long seed) {
+    /** Creates a run that adds to the score of each version of the diagnosis. */
+    IncidentRun(long seed, Map<Sabotage, Score> scores) {
+        this.scores = scores;
         world = new World(seed, Path.of(""));
         shop = new Shop(world);
         statements = new Statements(shop);
         List<Application> essential =
-                shop.applications.stream().filter(it -> !it.name.equals(Shop.OPTIONAL)).toList();
+                shop.applications.stream()
+                        .filter(it -> !List.of(Shop.OPTIONAL, Shop.REPORTS).contains(it.name))
+                        .toList();
         broken = world.pick(essential);
         Application watching = world.pick(essential.stream().filter(it -> it != broken).toList());
-        page = new OpenPage(shop, new Pod(shop, watching));
+        page = new OpenPage(shop, new Pod(shop, watching), this::checkFigures);
     }
 
-    Result run() {
+    void run() {
         world.cluster.runFor(Duration.ofSeconds(45));
-        Application updated =
+        shop.rollOut(
                 world.pick(
                         shop.applications.stream()
                                 .filter(it -> it != page.pod.application)
-                                .toList());
-        watch(shop.rollOut(updated).plusSeconds(10), this::requireNoAlarm);
-        shop.usualFailures = world.pick(List.of(0.0, 0.0, 0.001, 0.005));
-        world.tell("the share of the requests that fail anyway is " + shop.usualFailures);
+                                .toList()));
+        watch(
+                world.between(Duration.ofSeconds(120), Duration.ofSeconds(150)),
+                () -> {
+                    requireNone(it -> it.affectsCalls() && !it.kind().isAboutCalls());
+                    score(
+                            Budget.FALSE_ALARM,
+                            all -> all.stream().noneMatch(it -> it.kind().isAboutCalls()));
+                });
         shop.find(Shop.OPTIONAL)
                 .ifPresent(
                         it -> {
@@ -92,38 +87,144 @@ final class IncidentRun {
                                     world.between(Duration.ofMinutes(1), Duration.ofMinutes(3)),
                                     () -> {});
                         });
+
         Incident fault = breakSomething();
-        List<Problem> firstEntries = new ArrayList<>();
-        watch(TIME_TO_NAME, () -> {});
-        watch(
-                world.between(Duration.ofSeconds(10), Duration.ofSeconds(100)),
-                () -> {
-                    if (failsMostCalls(fault) && !page.problems.isEmpty()) {
-                        firstEntries.add(page.problems.get(0));
-                    } else if (failsMostCalls(fault)) {
-                        firstEntries.add(
-                                new Problem(
-                                        ProblemKind.CALLS_UNKNOWN, "", false, "All is well.", ""));
-                    }
-                });
+        watchFirstMinute(fault);
+        watch(world.between(Duration.ofSeconds(10), Duration.ofSeconds(100)), this::checkTimes);
+
         shop.repair(fault);
         shop.usualFailures = 0;
-        watch(ALL_CLEAR, () -> {});
-        if (shop.find(Shop.OPTIONAL).isEmpty()) {
-            requireNoAlarm();
+        Predicate<Problem> isAlarm =
+                it ->
+                        (it.affectsCalls() || it.kind().isAboutCalls())
+                                && !List.of(Shop.OPTIONAL, Shop.REPORTS).contains(it.subject());
+        do {
+            watch(Duration.ofSeconds(30), () -> {});
+        } while (page.problems.stream().anyMatch(isAlarm)
+                && fault.wasActive(ALL_CLEAR.minus(SECOND), world.now()));
+        requireNone(isAlarm);
+        scores.forEach(
+                (version, score) -> {
+                    score.add(Budget.WRONG_FIGURE, wrongFigures.get(version));
+                    score.add(Budget.WRONG_TIME, wrongTimes.get(version));
+                });
+    }
+
+    private void watchFirstMinute(Incident fault) {
+        long calls =
+                shop.applications.stream()
+                        .mapToLong(it -> calls(it, broken, TIME_TO_NAME).size())
+                        .sum();
+        Budget budget =
+                fault.pods.isEmpty() && calls >= 2 * TIME_TO_NAME.toSeconds()
+                        ? budgetOf(fault.kind)
+                        : null;
+        Map<Sabotage, Duration> delays = new EnumMap<>(Sabotage.class);
+        watch(
+                TIME_TO_NAME,
+                () -> {
+                    checkTimes();
+                    scores.keySet().stream()
+                            .filter(
+                                    version ->
+                                            version.apply(page.problems).stream()
+                                                    .anyMatch(
+                                                            it ->
+                                                                    it.kind().isAboutCalls()
+                                                                            && isSubject(it)))
+                            .forEach(it -> delays.putIfAbsent(it, world.since(fault.began)));
+                });
+
+        Predicate<List<Problem>> isFirst = all -> !all.isEmpty() && names(all.get(0), fault);
+        boolean isOnlyFault = shop.incidents.size() == 1;
+        if (budget != null) {
+            Duration limit = budget == Budget.TOTAL_FAULT ? TIME_TO_TELL : TIME_TO_NAME;
+            scores.forEach(
+                    (version, score) -> {
+                        Duration delay = delays.getOrDefault(version, Duration.ofHours(1));
+                        score.addDelay(budget, delay.toSeconds());
+                        score.add(
+                                budget,
+                                delay.compareTo(limit) <= 0
+                                        ? null
+                                        : describe(delay + " " + texts(page.problems)));
+                    });
+            if (isOnlyFault) {
+                score(Budget.FIRST_ENTRY, isFirst);
+            }
         }
-        List<Problem> misses = firstEntries.stream().filter(it -> !names(it, fault)).toList();
-        return new Result(
-                firstEntries.size(),
-                misses.size(),
-                misses.isEmpty() ? "" : fault + ": " + misses.get(0).text(),
-                delays,
-                !hidden.isEmpty(),
-                statements.hasChanceAlarm);
+        if (failsMostCalls(fault)) {
+            score(Budget.ANY_OUTAGE, isFirst);
+            if (isOnlyFault && fault.kind.isOfCaller() && !isSoleCaller(fault)) {
+                score(Budget.BROKEN_CALLER, isFirst);
+            }
+        }
+    }
+
+    private static @Nullable Budget budgetOf(Kind kind) {
+        return switch (kind) {
+            case ERRORS, HANGS -> Budget.TOTAL_FAULT;
+            case SOME_ERRORS -> Budget.SOME_ERRORS;
+            case DECLINES -> Budget.DECLINED;
+            case SLOW, SLOWER -> Budget.SLOW;
+            default -> null;
+        };
+    }
+
+    private void score(Budget budget, Predicate<List<Problem>> isRight) {
+        scores.forEach(
+                (version, score) -> {
+                    List<Problem> shown = version.apply(page.problems);
+                    score.add(budget, isRight.test(shown) ? null : describe(texts(shown)));
+                });
+    }
+
+    private static List<String> texts(List<Problem> problems) {
+        return problems.stream().map(Problem::text).toList();
+    }
+
+    private String describe(Object shown) {
+        return "seed %d at %d s, %s: %s"
+                .formatted(world.seed, world.now().toSeconds(), shop.incidents, shown);
+    }
+
+    private void checkTimes() {
+        for (Sabotage version : scores.keySet()) {
+            version.apply(page.problems).stream()
+                    .filter(it -> !statements.hasRightTime(it))
+                    .forEach(it -> wrongTimes.computeIfAbsent(version, any -> describe(it.text())));
+        }
+    }
+
+    /** Counting all calls again is expensive, so this checks every seventh survey. */
+    private void checkFigures(Diagnosis surveyed, List<Pod> asked) {
+        if (surveys++ % 7 != 0) {
+            return;
+        }
+        StatedFigures figures = new StatedFigures(asked, world.now());
+        surveyed.callGraph().services().stream()
+                .filter(it -> !figures.areRight(it))
+                .forEach(it -> wrongFigures.putIfAbsent(Sabotage.NONE, describe(it)));
+        for (Sabotage version : List.of(Sabotage.NONE, Sabotage.INFLATES_COUNTS)) {
+            version.apply(surveyed.problems()).stream()
+                    .filter(
+                            it ->
+                                    !wrongFigures.containsKey(version)
+                                            && it.kind().isAboutCalls()
+                                            && !figures.areRight(it))
+                    .findAny()
+                    .ifPresent(it -> wrongFigures.put(version, describe(it.text())));
+        }
     }
 
     private Incident breakSomething() {
-        Kind kind = world.pick(List.of(Kind.values()));
+        // The faults that have a budget of their own need more cases.
+        boolean isAny = world.random.nextInt(3) > 0;
+        Kind kind =
+                world.pick(
+                        Stream.of(Kind.values())
+                                .filter(it -> isAny || it.isOfCaller() || budgetOf(it) != null)
+                                .toList());
         List<Pod> ready = broken.ready();
         boolean isOnePod = ready.size() > 1 && world.random.nextInt(4) == 0;
         Incident fault =
@@ -148,15 +249,14 @@ final class IncidentRun {
     private void watch(Duration duration, Runnable check) {
         for (long left = duration.toSeconds(); left > 0; left--) {
             world.cluster.runFor(SECOND);
-            List<String> before = page.problems.stream().map(Problem::text).toList();
+            List<String> before = page.problems.stream().map(Problem::summary).toList();
             if (page.poll()) {
-                List<String> texts = page.problems.stream().map(Problem::text).toList();
-                if (!texts.equals(before)) {
-                    world.tell("the page says " + texts);
+                if (!page.problems.stream().map(Problem::summary).toList().equals(before)) {
+                    world.tell("the page says " + texts(page.problems));
                 }
                 for (Problem it : page.problems) {
                     statements
-                            .refute(it, page)
+                            .refute(it)
                             .filter(any -> !isAboutStoppingPod(it))
                             .ifPresent(
                                     why -> {
@@ -178,8 +278,8 @@ final class IncidentRun {
                         .anyMatch(it -> it.program.isStopping);
     }
 
-    private void requireNoAlarm() {
-        if (page.problems.stream().anyMatch(Problem::affectsCalls)) {
+    private void requireNone(Predicate<Problem> isAlarm) {
+        if (page.problems.stream().anyMatch(isAlarm)) {
             throw world.violation("An alarm, although nothing is broken: " + page.problems);
         }
     }
@@ -211,36 +311,41 @@ final class IncidentRun {
         return false;
     }
 
-    /** The only caller of a service cannot be told from it, so the entry must name them both. */
-    private static boolean names(Problem first, Incident fault) {
-        String name = fault.broken.name;
-        boolean isSubject = first.subject().equals(name) || first.subject().startsWith(name + "-");
-        if (fault.kind.isOfCaller()) {
-            return isSubject
-                    || first.kind() != ProblemKind.CALLER_FAILS
-                            && !first.affected().isEmpty()
-                            && first.affected().get(0).equals(name);
-        }
-        return first.kind() == ProblemKind.CALLER_FAILS
-                ? first.services().contains(name)
-                : isSubject;
+    private boolean isSubject(Problem problem) {
+        return problem.subject().equals(broken.name)
+                || problem.subject().startsWith(broken.name + "-");
+    }
+
+    /** The only caller of a service cannot be told from it, so the entry may name either. */
+    private boolean names(Problem first, Incident fault) {
+        return isSubject(first)
+                || fault.kind.isOfCaller()
+                        && isSoleCaller(fault)
+                        && first.affected().indexOf(broken.name) == 0;
     }
 
     /**
-     * Returns whether the last calls that a circuit breaker let through have succeeded. They were
-     * running when it opened, so the load balancer has no sign that anything is wrong.
+     * Returns whether no healthy pod has called a service since the calls of the broken ones to it
+     * began to fail.
      */
-    private boolean isHiddenByBreaker(Application caller, Application service) {
-        return calls(caller, service, Duration.ofMinutes(2)).stream()
-                .filter(it -> !it.isRejected())
-                .max(Comparator.comparing(Attempt::end))
-                .filter(it -> it.failure() == null)
-                .isPresent();
+    private boolean isSoleCaller(Incident fault) {
+        BiPredicate<Pod, String> hasCalled =
+                (pod, service) ->
+                        Statements.attemptsSince(pod, service, fault.began.plus(SECOND)).stream()
+                                .anyMatch(it -> !it.isRejected());
+        return shop.applications.stream()
+                .map(it -> it.name)
+                .filter(service -> broken.pods.stream().anyMatch(it -> hasCalled.test(it, service)))
+                .noneMatch(
+                        service ->
+                                shop.pods.values().stream()
+                                        .anyMatch(
+                                                it ->
+                                                        !fault.breaks(it)
+                                                                && hasCalled.test(it, service)));
     }
 
-    /**
-     * Measures how soon the page tells of a caller that makes two calls a second, which all fail.
-     */
+    /** Checks that the page tells of a caller that makes two calls a second, which all fail. */
     private void checkBusyCallers() {
         for (Application caller : shop.applications) {
             for (Application service : shop.applications) {
@@ -258,26 +363,12 @@ final class IncidentRun {
                                                 .map(Attempt::end)
                                                 .min(Comparator.naturalOrder())
                                                 .orElseThrow());
-                if (page.problems.stream()
-                        .anyMatch(
-                                it ->
-                                        it.affectsCalls()
-                                                && (it.affected().contains(caller.name)
-                                                        || it.text()
-                                                                .contains(
-                                                                        "Calls from "
-                                                                                + caller.name
-                                                                                + " to ")))) {
-                    if (told.add(route)) {
-                        delays.add(world.since(since));
-                    }
-                } else if (world.since(since).compareTo(TIME_TO_TELL) > 0
-                        && isHiddenByBreaker(caller, service)) {
-                    hidden.add(route);
-                } else if (world.since(since).compareTo(TIME_TO_TELL) > 0) {
-                    throw world.violation(
-                            "All calls from %s to %s fail, but the page says %s"
-                                    .formatted(caller, service, page.problems));
+                if (world.since(since).compareTo(TIME_TO_TELL) > 0) {
+                    score(
+                            Budget.UNTOLD,
+                            all ->
+                                    all.stream()
+                                            .anyMatch(it -> it.affected().contains(caller.name)));
                 }
             }
         }

@@ -12,21 +12,30 @@ import io.gossipdiscovery.model.Member;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 
 /** The cluster page of one pod, which asks its node for the diagnosis once a second. */
 final class OpenPage {
     final Pod pod;
     private final Shop shop;
+    private final BiConsumer<Diagnosis, List<Pod>> onSurvey;
     private final SharedResult<Diagnosis> surveyed = new SharedResult<>(this::survey);
 
     /** What the page shows. It keeps that while its request waits for the members. */
     List<Problem> problems = List.of();
 
-    OpenPage(Shop shop, Pod pod) {
+    /**
+     * Opens the page.
+     *
+     * @param onSurvey gets the result of each survey at once, and the pods that have answered
+     */
+    OpenPage(Shop shop, Pod pod, BiConsumer<Diagnosis, List<Pod>> onSurvey) {
+        this.onSurvey = onSurvey;
         this.shop = shop;
         this.pod = pod;
     }
@@ -67,10 +76,12 @@ final class OpenPage {
         Instant now = node.now();
         CallSurvey survey =
                 new CallSurvey(node.members(), node.catalog(), CallSurvey.SAMPLE_SIZE, now);
+        List<Pod> answered = new ArrayList<>();
         Duration time = World.ROUND_TRIP;
         for (Member member : survey.toAsk()) {
             Pod asked = Objects.requireNonNull(shop.pods.get(member.id().address().host()));
             if (canAsk(asked)) {
+                answered.add(asked);
                 byte[] report =
                         new OutgoingCalls(asked.process.balancers())
                                 .answer(survey.request(), node.nanoTime());
@@ -81,7 +92,9 @@ final class OpenPage {
             }
         }
         CompletableFuture<Diagnosis> result = new CompletableFuture<>();
-        shop.world.in(time, () -> result.complete(survey.evaluate()));
+        Diagnosis diagnosis = survey.evaluate();
+        onSurvey.accept(diagnosis, answered);
+        shop.world.in(time, () -> result.complete(diagnosis));
         return result;
     }
 

@@ -69,7 +69,16 @@ final class Pod {
             Duration end,
             @Nullable Incident failure,
             boolean isRejected,
-            Target target) {}
+            boolean isDeclined) {
+
+        boolean isError() {
+            return failure != null && !isDeclined;
+        }
+
+        Duration duration() {
+            return end.minus(start);
+        }
+    }
 
     /** Gets the cause of a failure, or null after a success. */
     interface Reply {
@@ -120,6 +129,23 @@ final class Pod {
                 && !program.isStopping
                 && !isUnhealthy
                 && world.since(startedAt).compareTo(Shop.STARTUP) > 0;
+    }
+
+    /** Returns the calls to a service that are still waiting, as if they ended now. */
+    List<Attempt> running(String service) {
+        return shop.find(service).map(clients::get).stream()
+                .flatMap(it -> it.running.stream())
+                .map(it -> new Attempt(it, world.now(), null, false, false))
+                .toList();
+    }
+
+    /** Makes a call outside any request, as a scheduled job does. */
+    void callInBackground(Endpoint target) {
+        clients.computeIfAbsent(target.owner(), Client::new)
+                .call(
+                        new Dependency(target, Duration.ZERO, 0, Duration.ZERO, true),
+                        List.of(),
+                        failure -> {});
     }
 
     /** Breaks the connections of the running requests, as the end of the process does. */
@@ -176,12 +202,16 @@ final class Pod {
     }
 
     private void useDatabase(Endpoint endpoint, Reply done) {
-        Duration usual = Duration.ofMillis(world.random.nextInt(5, 40));
+        Duration usual =
+                Duration.ofMillis(
+                        world.random.nextInt(5, 40) + (shop.isAlwaysSlow(endpoint) ? 10_000 : 0));
         for (Incident it : shop.incidents) {
             if (!it.breaks(this)) {
                 continue;
             }
             if (it.kind == Kind.ERRORS
+                    || it.kind == Kind.DECLINES
+                    || it.kind == Kind.SOME_ERRORS && world.random.nextInt(5) == 0
                     || it.kind == Kind.MOSTLY_ERRORS && world.random.nextInt(4) > 0
                     || it.kind == Kind.BROKEN_ENDPOINT
                             && endpoint == application.endpoints.get(0)) {
@@ -194,6 +224,8 @@ final class Pod {
             }
             if (it.kind == Kind.SLOW) {
                 usual = Duration.ofMillis(world.random.nextInt(3_000, 8_000));
+            } else if (it.kind == Kind.SLOWER) {
+                usual = Duration.ofMillis(world.random.nextInt(1_100, 2_000));
             }
         }
         boolean fails = world.random.nextDouble() < shop.usualFailures;
@@ -242,7 +274,7 @@ final class Pod {
                         next.accept(failure);
                     });
         } else {
-            client.log.add(new Attempt(world.now(), world.now(), breaker.cause, true, FALLBACK));
+            client.log.add(new Attempt(world.now(), world.now(), breaker.cause, true, false));
             in(World.ROUND_TRIP, () -> next.accept(breaker.cause));
         }
     }
@@ -250,6 +282,7 @@ final class Pod {
     /** Calls one service as the starter does, with one retry after a failed connection. */
     private final class Client {
         final List<Attempt> log = new ArrayList<>();
+        final List<Duration> running = new ArrayList<>();
         private final Application callee;
         private final Balancer<Target> balancer =
                 new Balancer<>(
@@ -277,11 +310,12 @@ final class Pod {
             Target target = pick(tried).orElse(null);
             if (target == null) {
                 balancer.foundNoInstance(start.toNanos());
-                log.add(new Attempt(start, start, shop.causeIn(callee), false, FALLBACK));
+                log.add(new Attempt(start, start, shop.causeIn(callee), false, false));
                 in(World.ROUND_TRIP, () -> reply.accept(shop.causeIn(callee)));
                 return;
             }
             Call<Target> call = balancer.start(target, start.toNanos());
+            running.add(start);
             Incident own =
                     shop.incidents.stream()
                             .filter(it -> it.kind.isOfCaller() && it.breaks(Pod.this))
@@ -299,7 +333,8 @@ final class Pod {
                         () -> {
                             call.end(SimCaller.failureOf(port).orElseThrow(), process.nanoTime());
                             usesFallback = false;
-                            log.add(new Attempt(start, world.now(), cause, false, target));
+                            running.remove(start);
+                            log.add(new Attempt(start, world.now(), cause, false, false));
                             if (process.isRunning()) {
                                 process.startChecks();
                             }
@@ -319,13 +354,17 @@ final class Pod {
                                                 && world.since(start)
                                                                 .compareTo(dependency.timeout())
                                                         >= 0;
-                                call.end(
-                                        isTimeout
-                                                ? Outcome.TIMEOUT
-                                                : failure == null ? Outcome.SUCCESS : Outcome.ERROR,
-                                        process.nanoTime());
+                                Outcome outcome = isTimeout ? Outcome.TIMEOUT : outcomeOf(failure);
+                                call.end(outcome, process.nanoTime());
                                 usesFallback = !isTimeout && target.equals(FALLBACK);
-                                log.add(new Attempt(start, world.now(), failure, false, target));
+                                running.remove(start);
+                                log.add(
+                                        new Attempt(
+                                                start,
+                                                world.now(),
+                                                failure,
+                                                false,
+                                                outcome == Outcome.DECLINED));
                                 reply.accept(failure);
                             });
             if (!dependency.timeout().isZero()) {
@@ -338,6 +377,17 @@ final class Pod {
                         dependency.target(),
                         failure -> in(World.ROUND_TRIP, () -> request.accept(failure)));
             }
+        }
+
+        private Outcome outcomeOf(@Nullable Incident failure) {
+            if (failure == null) {
+                return world.random.nextDouble() < callee.notFound
+                        ? Outcome.DECLINED
+                        : Outcome.SUCCESS;
+            }
+            return failure.kind == Kind.DECLINES && failure.broken == callee
+                    ? Outcome.DECLINED
+                    : Outcome.ERROR;
         }
 
         private @Nullable Pod anyReady() {

@@ -26,6 +26,9 @@ final class Shop {
     /** An optional service. Its callers tolerate its failures, which may last for the whole run. */
     static final String OPTIONAL = "reviews";
 
+    /** A healthy service that gets batches of calls, each of which takes ten seconds. */
+    static final String REPORTS = "reports";
+
     private static final List<String> NAMES =
             List.of("web", "mobile", "gateway", "orders", "catalog", "billing", "tax");
 
@@ -56,6 +59,19 @@ final class Shop {
                 new Program(site.name, "any", Pod.FALLBACK.host(), InstanceStatus.UP));
         NAMES.subList(0, world.random.nextInt(3, NAMES.size() + 1)).forEach(this::add);
         List<Endpoint> endpoints = connect();
+        if (world.random.nextInt(3) == 0) {
+            addReports(world.pick(endpoints));
+        }
+        applications.forEach(it -> it.notFound = world.pick(List.of(0.0, 0.0, 0.05, 0.4)));
+        double worstRoute = world.pick(List.of(0.0, 0.005, 0.02));
+        usualFailures =
+                worstRoute
+                        / endpoints.stream()
+                                .flatMap(it -> it.calls().stream())
+                                .mapToInt(it -> it.target().requests())
+                                .max()
+                                .orElse(1);
+        world.tell("the share of the requests that fail anyway is " + usualFailures);
         for (Application it : applications) {
             IntStream.range(0, world.random.nextInt(1, 4)).forEach(any -> new Pod(this, it));
             it.endpoints.forEach(endpoint -> world.tell(endpoint + " calls " + endpoint.calls()));
@@ -70,6 +86,37 @@ final class Shop {
             }
         }
         world.tell("fallback: " + hasFallback);
+    }
+
+    /** Half of the time, quick calls go to the same service. */
+    private void addReports(Endpoint caller) {
+        Application reports = new Application(REPORTS, 200);
+        applications.add(reports);
+        Endpoint slow = reports.addEndpoint();
+        if (world.random.nextBoolean()) {
+            caller.calls().add(dependency(reports.addEndpoint(), true));
+        }
+        int size = world.random.nextInt(3, 30);
+        Duration pause = world.between(Duration.ofSeconds(15), Duration.ofSeconds(90));
+        world.tell(
+                "%s asks for %d reports every %d s"
+                        .formatted(caller.owner(), size, pause.toSeconds()));
+        world.in(pause, () -> sendBatches(caller.owner(), slow, size, pause));
+    }
+
+    private void sendBatches(Application caller, Endpoint target, int size, Duration pause) {
+        caller.ready().stream()
+                .limit(1)
+                .forEach(
+                        pod ->
+                                IntStream.range(0, size)
+                                        .forEach(any -> pod.callInBackground(target)));
+        world.in(pause, () -> sendBatches(caller, target, size, pause));
+    }
+
+    boolean isAlwaysSlow(Endpoint endpoint) {
+        return endpoint.owner().name.equals(REPORTS)
+                && endpoint == endpoint.owner().endpoints.get(0);
     }
 
     private Application add(String name) {
@@ -118,7 +165,8 @@ final class Shop {
 
     private void sendRequests(Endpoint endpoint, Duration pause) {
         List<Pod> ready = endpoint.owner().ready();
-        if (!ready.isEmpty()) {
+        int burst = world.random.nextInt(50) == 0 ? 8 : 1;
+        for (int i = 0; i < burst && !ready.isEmpty(); i++) {
             world.pick(ready).serve(endpoint, failure -> {});
         }
         long millis = (long) (pause.toMillis() * world.random.nextDouble(0.5, 1.5));

@@ -1,0 +1,29 @@
+package io.gossipdiscovery.system;
+
+/**
+ * How often the diagnosis may be wrong. Its judgement is statistical, so a single miss is no
+ * defect.
+ */
+enum Budget {
+    TOTAL_FAULT("all calls to a busy service fail or hang, and it is not named within 15 s", 0.05),
+    SOME_ERRORS("a fifth of them fail, and it is not named within 60 s", 0.05),
+    DECLINED("all are declined, and it is not named within 60 s", 0.05),
+    SLOW("they are slow, and it is not named within 60 s", 0.05),
+    FIRST_ENTRY("after a minute of one such fault, the first entry names somebody else", 0.15),
+    BROKEN_CALLER("the same for a broken caller, while other calls succeed", 0.15),
+    ANY_OUTAGE(
+            "the same for any fault that fails most calls of a route, also beside an older one",
+            0.15),
+    UNTOLD("looks that omit a busy caller whose calls have all failed for 15 s", 0.05),
+    FALSE_ALARM("looks at a healthy system that show an entry about calls", 0.005),
+    WRONG_FIGURE("runs with a wrong figure", 0),
+    WRONG_TIME("runs with a time that is off by more than a minute", 0.02);
+
+    final String miss;
+    final double share;
+
+    Budget(String miss, double share) {
+        this.miss = miss;
+        this.share = share;
+    }
+}

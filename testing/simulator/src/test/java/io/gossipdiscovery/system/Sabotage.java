@@ -1,0 +1,53 @@
+package io.gossipdiscovery.system;
+
+import io.gossipdiscovery.diagnostics.Problem;
+
+import java.util.List;
+
+/** A defect that is added to the diagnosis, to show that the check finds it. */
+enum Sabotage {
+    NONE,
+    NEVER_NAMES_A_CALLER,
+    NAMES_THE_NEXT_SERVICE_UP,
+    IGNORES_MILD_FAULTS,
+    INFLATES_COUNTS,
+    IS_TWO_MINUTES_LATE;
+
+    List<Problem> apply(List<Problem> problems) {
+        return problems.stream()
+                .filter(it -> this != IGNORES_MILD_FAULTS || it.affectsCalls())
+                .map(it -> it.kind().isAboutCalls() ? apply(it) : it)
+                .toList();
+    }
+
+    private Problem apply(Problem it) {
+        return switch (this) {
+            case NEVER_NAMES_A_CALLER -> withSubject(it, it.services().get(0));
+            case NAMES_THE_NEXT_SERVICE_UP ->
+                    it.affected().size() > 1 ? withSubject(it, it.affected().get(0)) : it;
+            case INFLATES_COUNTS ->
+                    it.withDetail(
+                            it.detail()
+                                    .replaceFirst(
+                                            "That is (\\S+) of ([\\d,]*\\d)",
+                                            "That is $10 of $20"));
+            case IS_TWO_MINUTES_LATE ->
+                    it.about(
+                            it.services(), it.since() == null ? null : it.since().plusSeconds(120));
+            default -> it;
+        };
+    }
+
+    private static Problem withSubject(Problem it, String subject) {
+        return new Problem(
+                it.kind(),
+                subject,
+                it.affectsCalls(),
+                it.summary(),
+                it.detail(),
+                it.since(),
+                it.before(),
+                it.services(),
+                it.affected());
+    }
+}
