@@ -19,6 +19,7 @@ export interface CallGraph {
     missing: Missing[];
     since: Instant;
     edges: Edge[];
+    services: ServiceCalls[];
 }
 
 export type Cause =
@@ -27,6 +28,14 @@ export type Cause =
     | 'DIED'
     | 'REPLACED'
     | 'UNKNOWN';
+
+export interface Chart {
+    start: Instant;
+    calls: number[];
+    failures: number[];
+    declined: number[];
+    millis: number[];
+}
 
 export interface ClusterDescriptor {
     time: Instant;
@@ -64,10 +73,8 @@ export interface Edge {
     caller: string;
     service: string;
     members: number;
-    failingMembers: number;
-    calls: number;
-    failures: number;
-    millis: number;
+    failing: boolean;
+    lastMinute: Figures;
     lastCall: Instant;
     faults: FaultyInstance[];
 }
@@ -138,6 +145,15 @@ export interface FaultyInstance {
     instance: string;
     fault: InstanceFault;
     why: string;
+}
+
+export interface Figures {
+    calls: number;
+    seconds: number;
+    failures: number;
+    declined: number;
+    waiting: number;
+    millis: number;
 }
 
 export interface FiguresDescriptor {
@@ -212,7 +228,6 @@ export interface InstanceDescriptor {
 }
 
 export type InstanceFault =
-    | 'FAILING'
     | 'FAILING_OUTLIER'
     | 'SLOW_OUTLIER'
     | 'REFUSED'
@@ -305,6 +320,7 @@ export interface Problem {
     summary: string;
     detail: string;
     since?: Instant;
+    before: string;
     services: string[];
     affected: string[];
 }
@@ -313,6 +329,7 @@ export type ProblemKind =
     | 'NODE_IMPAIRED'
     | 'CALLER_FAILS'
     | 'CALLS_FAIL'
+    | 'CALLS_DECLINED'
     | 'CALLS_SLOW'
     | 'FAILOVER'
     | 'FALLBACK'
@@ -367,6 +384,13 @@ export interface SelfDescriptor {
     seeds: SeedDescriptor[];
     rejections: RejectedSender[];
     minutes: Minutes;
+}
+
+export interface ServiceCalls {
+    service: string;
+    lastMinute: Figures;
+    completeSince: Instant;
+    chart: Chart;
 }
 
 export interface ServiceDescriptor {

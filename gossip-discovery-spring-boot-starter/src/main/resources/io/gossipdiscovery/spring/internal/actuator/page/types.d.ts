@@ -12,7 +12,7 @@ export interface Member extends Omit<json.MemberDescriptor, 'started' | 'since'>
 }
 
 /** The states that an instance itself can have. A suspect is shown as frozen if its member is. */
-export type ShownState = Exclude<json.InstanceState, 'NO_PORT' | 'FILTERED' | 'STANDBY' | 'SITE_DRAINED'> | 'FROZEN';
+export type ShownState = Exclude<json.InstanceState, 'NO_PORT' | 'FILTERED' | 'STANDBY' | 'SITE_DRAINED' | 'FAILING'> | 'FROZEN' | 'AVOIDED';
 
 export interface Instance extends Omit<json.InstanceDescriptor, 'since' | 'state'> {
     state: ShownState;

@@ -19,7 +19,7 @@ export function whoIsAffected(it, cluster, calls) {
     if (it.state === 'OUTLIER') {
         return `This application prefers the other instances of ${it.service}, but still sends some calls to this one.`;
     }
-    if (it.state === 'FAILING') {
+    if (it.state === 'AVOIDED') {
         return `The calls from ${listOf([...new Set(it.faults.map(fault => fault.caller))])}.`;
     }
     const all = cluster.instances.filter(other => other.service === it.service);
@@ -49,7 +49,7 @@ export function whoIsAffected(it, cluster, calls) {
 }
 
 /**
- * Returns troubleshooting hints for an instance. Those with `isCause` name a possible cause, and the others say what is
+ * Returns troubleshooting hints for an instance. Those with `isCause` name a place to look at, and the others say what is
  * known to work.
  *
  * @param {Instance} it
@@ -59,9 +59,9 @@ export function whoIsAffected(it, cluster, calls) {
  */
 export function whereToLook(it, { cluster, report }, steps) {
     if (it.registrar) {
-        return [{ isCause: true, text: causeOfExternal(it, it.registrar.name) }];
+        return [{ isCause: true, text: placeOfExternal(it, it.registrar.name) }];
     }
-    const cause = { isCause: true, text: likelyCause(it, cluster) };
+    const cause = { isCause: true, text: placeToLook(it, cluster) };
     if (!['DEAD', 'SUSPECT', 'FROZEN', 'UNREACHABLE'].includes(it.state)) {
         return [cause];
     }
@@ -72,7 +72,7 @@ export function whereToLook(it, { cluster, report }, steps) {
  * @param {Instance} it
  * @param {string} registrar
  */
-function causeOfExternal({ state, endpoint }, registrar) {
+function placeOfExternal({ state, endpoint }, registrar) {
     return ['SUSPECT', 'FLAPPING', 'UNCONFIRMED'].includes(state)
         ? `*The log of ${registrar}*, and its machine.`
         : `*The program at ${endpoint}*, and the log of ${registrar}, which registered it.`;
@@ -82,7 +82,7 @@ function causeOfExternal({ state, endpoint }, registrar) {
  * @param {Instance} it
  * @param {Cluster} cluster
  */
-function likelyCause(it, cluster) {
+function placeToLook(it, cluster) {
     /** @param {string} name */
     const endpoint = name => pageOf(it)?.replace(/gossip$/, name) ?? `its endpoint ${name}`;
     switch (it.state) {
@@ -93,21 +93,17 @@ function likelyCause(it, cluster) {
         case 'OUT_OF_SERVICE':
             return `Somebody set this status. Cancel it with ${endpoint('serviceregistry')}.`;
         case 'OUTLIER':
-            return it.calls?.state === 'SLOW'
-                ? `*Threads, CPU and garbage collection of ${it.label}*, and what it waits for. The member itself replies.`
-                : `*The log of ${it.label}*, and its health: ${endpoint('health')}.`;
-        case 'FAILING':
-            return `*The log of ${it.label}*, and what it depends on. The member itself replies.`;
-        case 'EJECTED':
-            return `*The web server at ${it.endpoint}*, or a firewall before it. The member itself replies.`;
+        case 'AVOIDED':
         case 'FLAPPING':
-            return `*The log of ${it.label}*: it crashes and restarts, or its network comes and goes.`;
+            return `*The log of ${it.label}*, and its health: ${endpoint('health')}.`;
+        case 'EJECTED':
+            return `*The web server at ${it.endpoint}*. The member itself replies.`;
         case 'DOWN':
             return `*The health of ${it.label}*: ${endpoint('health')}.`;
         case 'UNKNOWN':
             return `*The version of gossip-discovery* in ${it.label}: it is newer than this one.`;
         default:
-            return causeOfNoReply(it, cluster);
+            return placeOfNoReply(it, cluster);
     }
 }
 
@@ -115,17 +111,17 @@ function likelyCause(it, cluster) {
  * @param {Instance} it
  * @param {Cluster} cluster
  */
-function causeOfNoReply({ label, node, member }, cluster) {
+function placeOfNoReply({ label, node, member }, cluster) {
     if (member.evidence === 'CONNECTION_REFUSED') {
-        return `*The log of ${label}* and the system log of its machine: was it killed, or out of memory?`;
+        return `*The log of ${label}* and the system log of its machine.`;
     }
     if (member.evidence === 'FROZEN') {
-        return `*CPU and garbage collection of ${label}*. It accepts connections but is paused or overloaded.`;
+        return `*The process of ${label}*. It accepts connections but does not reply.`;
     }
     const host = hostOf(node);
     const doesHostReply = cluster.members.some(other => other.status === 'ALIVE' && hostOf(other.address) === host);
     return doesHostReply
-        ? `*The process of ${label}*, or a firewall: other members on ${host} reply.`
+        ? `*The process of ${label}*. Other members on ${host} reply.`
         : `*The machine ${host}* or its network. If only the process had ended, the machine would refuse connections.`;
 }
 

@@ -3,10 +3,7 @@
 import { clock, countOf, duration, exactDuration, HOUR, listOf, SECOND } from './text.js';
 
 /** @import { CallGraph, Edge, Gap } from '../endpoint.js' */
-/** @import { Instance, ReportedFault } from '../types.js' */
-
-/** The time that the counts of an edge cover. */
-const WINDOW_SECONDS = 30;
+/** @import { Instance, Report, ReportedFault } from '../types.js' */
 
 /** Fewer calls are given as numbers, because a percentage of them would mislead. */
 export const MIN_CALLS_FOR_PERCENTAGE = 20;
@@ -28,7 +25,7 @@ export function isSameName(a, b) {
 }
 
 /**
- * Gives each instance the faults that its callers report. One that is up, but fails their calls, gets the state FAILING.
+ * Gives each instance the faults that its callers report. One that is up, but has a fault, is shown as avoided.
  *
  * @param {Instance[]} instances
  * @param {CallGraph} [graph]
@@ -37,8 +34,8 @@ export function setFaults(instances, graph) {
     const byName = Map.groupBy(listFaults(graph), it => it.instance);
     for (const it of instances) {
         it.faults = byName.get(it.name) ?? [];
-        if (it.state === 'UP' && it.faults.some(({ fault }) => fault !== 'SLOW_OUTLIER')) {
-            it.state = 'FAILING';
+        if (it.state === 'UP' && it.faults.length) {
+            it.state = 'AVOIDED';
             it.since = undefined;
         }
     }
@@ -62,7 +59,7 @@ export function faultsVersion(graph) {
 }
 
 /**
- * Says what the callers of an instance report, such as "Seen from shop, most calls to it fail."
+ * Says what the callers of an instance report, such as "Seen from shop, it is ejected, because it refuses connections."
  *
  * @param {Instance} it
  */
@@ -78,16 +75,71 @@ export function faultsText({ faults }) {
  * @param {Edge} edge
  * @param {number} now
  */
-export function edgeFigures({ calls, failures, millis, lastCall, failingMembers }, now) {
-    if (!calls) {
-        return [`last call ${duration(now - Date.parse(lastCall))} ago`, failingMembers ? 'most failed' : ''];
+export function edgeFigures({ lastMinute: { calls, seconds, failures, waiting, millis }, lastCall }, now) {
+    const load = calls ? [rateText(calls / seconds), meanText(millis)] : [`last call ${duration(now - Date.parse(lastCall))} ago`];
+    const outcome = [calls && `${shareText(failures, calls)} failed`, waiting && `${waiting} waiting`];
+    return [load, outcome].map(parts => parts.filter(Boolean).join(', '));
+}
+
+/**
+ * @param {Report} report
+ * @param {string} service
+ */
+export function callsTo({ callGraph }, service) {
+    return callGraph?.services.find(it => isSameName(it.service, service));
+}
+
+/**
+ * Returns the color of the problem that the calls to a service belong to, or an empty string if the diagnosis has none.
+ *
+ * @param {Report} report
+ * @param {string} service
+ */
+export function colorOf({ diagnosis, callGraph }, service) {
+    const edge = callGraph?.edges.find(it => it.failing && isSameName(it.service, service));
+    const problem =
+        diagnosis.find(it => it.affected.length && it.services.some(name => isSameName(name, service))) ??
+        // A problem names only the deepest service of a chain.
+        (edge && diagnosis.find(it => it.affected.includes(edge.caller)));
+    return problem?.affectsCalls ? 'danger' : problem || edge ? 'caution' : '';
+}
+
+/**
+ * Returns a sentence such as "None of 1,240 calls failed in the last minute." Lanes do not count.
+ *
+ * @param {CallGraph} [graph]
+ */
+export function measuredText(graph) {
+    const all = graph?.services.filter(it => !it.service.includes('@')) ?? [];
+    /** @param {'calls' | 'failures'} name */
+    const sum = name => all.reduce((total, it) => total + it.lastMinute[name], 0);
+    const calls = countOf(sum('calls'), graph && graph.asked < graph.members ? 'sampled call' : 'call');
+    const failed = sum('failures') ? sum('failures').toLocaleString('en') : 'None';
+    return `${sum('calls') ? `${failed} of ${calls} failed` : 'No calls were measured'} in the last minute.`;
+}
+
+/** @param {number} perSecond */
+export function rateText(perSecond) {
+    const digits = { maximumFractionDigits: perSecond < 10 ? 1 : 0 };
+    return perSecond < 1 ? `${Math.round(perSecond * 60)}/min` : `${perSecond.toLocaleString('en', digits)}/s`;
+}
+
+/** @param {number} millis zero if the duration is unknown */
+export function meanText(millis) {
+    return millis >= SECOND ? exactDuration(millis) : millis ? `${millis} ms` : '';
+}
+
+/**
+ * Returns "none", "2 of 7" or "24 %", or an empty string if there were no calls.
+ *
+ * @param {number} part
+ * @param {number} calls
+ */
+export function shareText(part, calls) {
+    if (!part) {
+        return calls ? 'none' : '';
     }
-    const isHandful = calls < MIN_CALLS_FOR_PERCENTAGE;
-    const perSecond = calls / WINDOW_SECONDS;
-    const rate = isHandful ? `${calls} in ${WINDOW_SECONDS} s` : `${perSecond.toFixed(perSecond < 10 ? 1 : 0)}/s`;
-    const time = millis && `, ${millis < SECOND ? `${millis} ms` : exactDuration(millis)}`;
-    const failed = isHandful || !failures ? `${failures || 'none'}` : percentage(failures / calls);
-    return [`${rate}${time || ''}`, `${failed} failed`];
+    return calls < MIN_CALLS_FOR_PERCENTAGE ? `${part} of ${calls}` : percentage(part / calls);
 }
 
 /**

@@ -1,7 +1,7 @@
 /* What this application has seen of its own calls to an instance. */
 
-import { MIN_CALLS_FOR_PERCENTAGE, percentage } from './call-graph.js';
-import { capitalize, countOf, exactDuration, SECOND } from './text.js';
+import { meanText, MIN_CALLS_FOR_PERCENTAGE, percentage } from './call-graph.js';
+import { capitalize, countOf } from './text.js';
 
 /** @import { FiguresDescriptor } from '../endpoint.js' */
 /** @import { Cluster, Instance, OwnCalls } from '../types.js' */
@@ -32,7 +32,7 @@ export function callsText({ caller, isHandful, share, millis, running, ended, fa
     return [
         isHandful ? `${countOf(ended, 'call')} from ${caller}` : `gets ${percentage(share)} of the calls from ${caller}`,
         // The duration is that of successful calls, so it would hide that most calls time out.
-        2 * failed <= ended && millis && (millis < SECOND ? `${millis} ms` : exactDuration(millis)),
+        2 * failed <= ended && meanText(millis ?? 0),
         ended && (failed ? `${failed} of ${ended} failed` : '0 failed'),
         running && `${running} running`,
     ].filter(Boolean).join(', ');

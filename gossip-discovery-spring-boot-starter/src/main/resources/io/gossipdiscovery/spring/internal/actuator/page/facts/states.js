@@ -19,7 +19,7 @@ export const STATES = {
     OUT_OF_SERVICE: { label: 'out of service', shape: 'out-of-service', isPlanned: true },
     UNKNOWN: { label: 'unknown status', shape: 'out-of-service', isPlanned: true },
     OUTLIER: { label: 'outlier', shape: 'outlier', isUp: true },
-    FAILING: { label: 'failing', shape: 'failing', isUp: true },
+    AVOIDED: { label: 'avoided', shape: 'outlier', isUp: true },
     UNCONFIRMED: { label: 'unconfirmed', shape: 'suspect' },
     SITE_DISCONNECTED: { label: 'disconnected', shape: 'suspect' },
     EJECTED: { label: 'ejected', shape: 'ejected' },

@@ -36,19 +36,20 @@ export function drawProblems({ problems, cluster }, told) {
 }
 
 /**
- * Adds the time to a problem's summary, and turns its subject into a link.
+ * Adds the time and the earlier level to a problem's summary, and turns its subject into a link.
  *
  * @param {Problem} problem
  * @param {Cluster} cluster
  * @returns {Sentence}
  */
 export function problemSentence(problem, cluster) {
-    const { subject, summary, detail, since, affectsCalls } = problem;
+    const { subject, summary, detail, since, before, affectsCalls } = problem;
     const words = summary.replace(/\.$/, '').split(' ');
     const at = words.indexOf(subject);
-    const end = `${since ? ` (since ${clock(Date.parse(since))})` : ''}.`;
+    const notes = [since && `since ${clock(Date.parse(since))}`, before && `before: ${before}`].filter(Boolean).join('; ');
+    const end = notes ? html` <span class="when">(${notes}).</span>` : '.';
     const parts = words.flatMap((word, i) => [i > 0 && ' ', i === at ? drawSubject(problem, cluster) : word]);
-    return { fact: html`${parts}${end}`, effect: detail, isAlarm: affectsCalls, problem };
+    return { fact: html`${parts}${end}`, effect: detail.replaceAll(' %', '\u00a0%'), isAlarm: affectsCalls, problem };
 }
 
 /**

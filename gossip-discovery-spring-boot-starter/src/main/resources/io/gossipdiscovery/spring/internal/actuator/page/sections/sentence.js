@@ -1,21 +1,22 @@
 /* The top of the page: the first problem of the node's diagnosis, or else what is going on. */
 
 import { absentState } from '../facts/absent.js';
+import { measuredText } from '../facts/call-graph.js';
 import { byService, callable, labelOf } from '../facts/cluster.js';
 import { similarService } from '../facts/search.js';
 import { STATES, stateText } from '../facts/states.js';
-import { clock, clockWithSeconds, countOf, duration, listOf, SECOND } from '../facts/text.js';
+import { clock, clockWithSeconds, duration, listOf, SECOND } from '../facts/text.js';
 import { html } from '../lib/draw.js';
 import { problemSentence } from './problems.js';
 import { foundSitesSentence } from './sites.js';
 
 /** @import { Cluster, Sentence, View } from '../types.js' */
 
-/** @param {Sentence} sentence */
-export function drawSentence({ fact, effect, isAlarm }) {
+/** @param {Sentence} sentence its effect is not announced, because the counts in it change all the time */
+export function drawSentence({ fact, effect, isAlarm, problem }) {
     return html`
-        <h1 aria-live="polite" class=${isAlarm ? 'alarm' : ''}>
-            <span class="fact">${fact}</span> <span class="soft">${effect}</span>
+        <h1 class=${isAlarm ? 'alarm' : problem ? 'amber' : ''}>
+            <span class="fact" aria-live="polite">${fact}</span> <span class="soft">${effect}</span>
         </h1>`;
 }
 
@@ -54,7 +55,7 @@ function noConnection({ failedSince, failure, now }) {
 }
 
 /** @param {View} view */
-function rolloutProgress({ rollouts }) {
+function rolloutProgress({ rollouts, report }) {
     const running = rollouts.filter(rollout => !rollout.ended);
     if (!running.length) {
         return undefined;
@@ -65,12 +66,12 @@ function rolloutProgress({ rollouts }) {
             running.length === 1
                 ? `${service} rollout to ${to}: ${done} of ${total} done.`
                 : `${running.length} rollouts: ${listOf(running.map(it => it.service))}.`,
-        effect: 'No problem has been found.',
+        effect: measuredText(report.callGraph),
     };
 }
 
 /** @param {View} view */
-function allWell({ cluster }) {
+function allWell({ cluster, report }) {
     const services = byService(cluster.instances.filter(it => it.state !== 'DEAD'));
     if (!cluster.others.length || !services.length) {
         return {
@@ -83,7 +84,7 @@ function allWell({ cluster }) {
     return {
         fact: services.length === 1 && up ? `${services[0][0]} is up.` : `${count} services are up.`,
         effect: services.every(([, all]) => callable(all).length)
-            ? `${countOf(callable(cluster.instances).length, 'instance')} can be called.`
+            ? measuredText(report.callGraph)
             : 'This application calls no instance of some services.',
     };
 }

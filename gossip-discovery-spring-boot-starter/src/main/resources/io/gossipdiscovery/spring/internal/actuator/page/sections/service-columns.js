@@ -6,6 +6,7 @@ import { failoverState } from '../facts/sites.js';
 import { registrarText, shapeOf, stateText } from '../facts/states.js';
 import { duration } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
+import { drawCallsTo } from './charts.js';
 import { drawLanes, lanesOf } from './lanes.js';
 import { inPlaces, tileName } from './tiles.js';
 import { canTry } from './try-it.js';
@@ -41,6 +42,7 @@ function drawColumn(view, service, all) {
                 <button class=${service ? 'link' : 'plain'} data-service=${service} disabled=${!service}>${service || 'no service'}</button>${' '}
                 <small>${note}</small>
             </h3>
+            ${drawCallsTo(view.report, service)}
             <ul class="large-tiles">
                 ${inPlaces(service, all, view.isPointerOverTiles).map(it => it && drawLargeTile(view, it))}
                 ${absent ? drawAbsent(absent) : failover && drawSign(failoverState(failover))}

@@ -1,10 +1,11 @@
-/* The panel of a service: its callers on the left, and the services that it calls on the right. */
+/* The panel of a service: its charts, its callers on the left, and the services that it calls on the right. */
 
-import { edgeFigures, faultsText, gapsText, isSameName, knownSince, sampleText } from '../facts/call-graph.js';
+import { colorOf, edgeFigures, faultsText, gapsText, isSameName, knownSince, sampleText } from '../facts/call-graph.js';
 import { problemsOf } from '../facts/search.js';
 import { shapeOf } from '../facts/states.js';
 import { countOf } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
+import { drawCharts, drawSeverity } from './charts.js';
 import { drawLanes, laneName, lanesOf } from './lanes.js';
 import { MAX_LINES } from './not-called.js';
 import { problemSentence } from './problems.js';
@@ -31,6 +32,7 @@ export function drawServicePanel(view) {
                 </header>
                 <h2 id="panel-title" tabindex="-1">${service}</h2>
                 ${problems.map(({ fact, effect }) => html`<p>${fact} <span class="soft">${effect}</span></p>`)}
+                ${callGraph && drawCharts(view, callGraph, instances)}
                 ${callGraph ? drawPicture(view, callGraph, instances) : html`<p class="soft">The calls are unknown.</p>`}
                 ${drawLanes(lanes, lanes.length)}
                 ${faulty.length > 0 && html`
@@ -56,7 +58,8 @@ export function drawServicePanel(view) {
  * @param {CallGraph} graph
  * @param {Instance[]} instances
  */
-function drawPicture({ service, cluster, now }, graph, instances) {
+function drawPicture(view, graph, instances) {
+    const { service, cluster, report, now } = view;
     const lane = cluster.lanes.find(it => laneName(it) === service);
     const names = [service, ...lanesOf(cluster, service).map(laneName)];
     const callers = graph.edges.filter(it => names.some(name => isSameName(it.service, name)));
@@ -69,20 +72,20 @@ function drawPicture({ service, cluster, now }, graph, instances) {
         <div class="topology">
             <div class="callers">
                 <h3>Callers</h3>
-                ${drawArrows(callers, it => it.caller, now, service) || html`<p class="soft">No caller with the starter since ${since}.</p>`}
+                ${drawArrows(callers, it => it.caller, view) || html`<p class="soft">No caller with the starter since ${since}.</p>`}
             </div>
-            <div class=${callers.some(it => it.failingMembers) ? 'middle fails' : 'middle'}>
+            <div class="middle ${colorOf(report, service)}">
                 <b>${service}</b>
                 <small>${running ? countOf(running, 'instance') : 'no instance here'}</small>
             </div>
             <div class="callees">
                 <h3>It calls</h3>
-                ${drawArrows(callees, it => it.service, now, service) || html`<p class="soft">No call through the starter since ${since}.</p>`}
+                ${drawArrows(callees, it => it.service, view) || html`<p class="soft">No call through the starter since ${since}.</p>`}
             </div>
         </div>
         <p class="soft note">
-            ${gapsText(graph)} ${sampleText(graph)} Each arrow counts its caller's calls of the last 30 seconds. A status such
-            as 404 is no failure. Clients of a bridge and calls that bypass the load balancer are not shown.
+            ${gapsText(graph)} ${sampleText(graph)} Figures cover the last minute, and each attempt counts. A status such as 404
+            counts as declined. Clients of a bridge and calls that bypass the load balancer are not shown.
         </p>`;
 }
 
@@ -91,22 +94,22 @@ function drawPicture({ service, cluster, now }, graph, instances) {
  *
  * @param {Edge[]} edges
  * @param {(edge: Edge) => string} nameOf returns the end of the arrow that is not the shown service
- * @param {number} now
- * @param {string} shown
+ * @param {View} view
  */
-function drawArrows(edges, nameOf, now, shown) {
-    const sorted = edges.toSorted((a, b) => Number(!a.failingMembers) - Number(!b.failingMembers));
+function drawArrows(edges, nameOf, { service: shown, report, now }) {
+    const sorted = edges.toSorted((a, b) => Number(!a.failing) - Number(!b.failing));
     return edges.length > 0 && html`
         <ul>
             ${sorted.map(edge => {
                 const [rate, failed] = edgeFigures(edge, now);
+                const color = edge.failing ? colorOf(report, edge.service) : '';
                 const lane = ![shown, nameOf(edge)].includes(edge.service) && edge.service.split('@')[1];
                 return html`
-                    <li key=${`${edge.caller} ${edge.service}`} data-service=${nameOf(edge)} class=${edge.failingMembers ? 'fails' : edge.calls ? '' : 'idle'}>
+                    <li key=${`${edge.caller} ${edge.service}`} data-service=${nameOf(edge)} class=${color ? `fails ${color}` : edge.lastMinute.calls ? '' : 'idle'}>
                         <button class="plain">${nameOf(edge)}</button>
-                        <span class="arrow">${edge.failingMembers > 0 && drawShape('failing')}</span>
+                        <span class="arrow">${drawSeverity(color)}</span>
                         <small>${lane && html`<b>to lane ${lane}</b>, `}${rate}</small>
-                        <small>${edge.failingMembers ? html`<b>${failed}</b>` : failed}</small>
+                        <small>${edge.failing ? html`<b>${failed}</b>` : failed}</small>
                         <small>${edge.members > 1 && `from ${countOf(edge.members, 'instance')}`}</small>
                     </li>`;
             })}

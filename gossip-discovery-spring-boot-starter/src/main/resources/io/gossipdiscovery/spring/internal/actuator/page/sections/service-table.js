@@ -1,15 +1,17 @@
 /* More than 12 instances: a row for each service, a column for each zone, a tile for each instance. */
 
 import { absentState } from '../facts/absent.js';
+import { colorOf } from '../facts/call-graph.js';
 import { failoverState } from '../facts/sites.js';
 import { shapeOf, STATES } from '../facts/states.js';
 import { countOf } from '../facts/text.js';
 import { drawShape, html, memoize } from '../lib/draw.js';
+import { drawCallsTo } from './charts.js';
 import { drawLanes, lanesOf } from './lanes.js';
 import { inPlaces, tileName } from './tiles.js';
 
 /** @import { FailoverDescriptor } from '../endpoint.js' */
-/** @import { AbsentService, Cluster, Instance, Layout, Row } from '../types.js' */
+/** @import { AbsentService, Cluster, Instance, Row, View } from '../types.js' */
 
 /** The maximum number of table rows. Beyond it, services without problems or rollouts are hidden behind a button. */
 const MAX_ROWS = 40;
@@ -21,38 +23,50 @@ const MAX_HIGH_ROWS = 15;
 const MAX_ZONES = 6;
 
 /**
- * Draws the table only if an argument has changed, because it may have 1,000 tiles.
+ * Draws the cells of the zones only if an argument has changed, because they may have 1,000 tiles.
  *
- * @type {(rows: Row[], cluster: Cluster, layout: Layout, shown: string, keepGaps: boolean,
- *     showsAll: boolean) => Drawing}
+ * @type {(rows: Row[], cluster: Cluster, shown: string, keepGaps: boolean) =>
+ *     { headers: Drawing[], cells: Map<string, Drawing[]> }}
  */
-export const drawServiceTable = memoize((rows, cluster, layout, shown, keepGaps, showsAll) => {
+const drawZones = memoize((rows, cluster, shown, keepGaps) => {
     const zones = cluster.zones.length > MAX_ZONES || !cluster.zones.length ? [''] : cluster.zones;
     /** @type {(instances: Instance[], zone: string) => Instance[]} */
     const inZone = (instances, zone) => (zones.length > 1 ? instances.filter(it => it.zone === zone) : instances);
+    return {
+        headers: zones.map(zone => html`
+            <th role="columnheader" key=${zone}>
+                ${zone ? `Zone ${zone}` : 'Instances'} <span class="soft">${inZone(rows.flatMap(([, all]) => all), zone).length}</span>
+            </th>`),
+        cells: new Map(rows.map(([name, all]) => [name, zones.map(zone => drawCell(name, zone, inZone(all, zone), shown, keepGaps))])),
+    };
+});
+
+/**
+ * @param {View} view
+ * @param {Row[]} rows
+ */
+export function drawServiceTable(view, rows) {
+    const { cluster, report, layout } = view;
+    const { headers, cells } = drawZones(rows, cluster, view.shown, view.isPointerOverTiles);
     const isDense = layout === 'many' || rows.length > MAX_HIGH_ROWS;
-    const visible = rows.length > MAX_ROWS && !showsAll ? mostInteresting(rows, cluster) : rows;
+    const visible = rows.length > MAX_ROWS && !view.showsAllServices ? mostInteresting(rows, view) : rows;
     return html`
         <section aria-labelledby="services">
             <table role="table" class=${`services ${layout} ${isDense ? 'dense' : ''}`} aria-labelledby="services"
-                style=${{ '--zones': zones.length }}>
+                style=${{ '--zones': headers.length }}>
                 <thead role="rowgroup">
                     <tr role="row">
                         <th role="columnheader"><h2 id="services">Services</h2></th>
-                        ${zones.map(zone => html`
-                            <th role="columnheader" key=${zone}>
-                                ${zone ? `Zone ${zone}` : 'Instances'} <span class="soft">${
-                                    inZone(rows.flatMap(([, all]) => all), zone).length}</span>
-                            </th>`)}
+                        <th role="columnheader" class="calls">Calls to it</th>
+                        ${headers}
                     </tr>
                 </thead>
                 <tbody role="rowgroup">
                     ${visible.map(([service, all]) => html`
                         <tr role="row" key=${service}>
                             <th role="rowheader" scope="row">${drawServiceName(service, all)}</th>
-                            ${all.length
-                                ? zones.map(zone => drawCell(service, zone, inZone(all, zone), shown, keepGaps))
-                                : drawAbsent(cluster.absent.find(it => it.name === service))}
+                            <td role="cell" class="calls">${drawCallsTo(report, service)}</td>
+                            ${all.length ? cells.get(service) : drawAbsent(cluster.absent.find(it => it.name === service))}
                             ${all.length > 0 && drawFailover(cluster.failovers.get(service))}
                             ${drawLaneCell(cluster, service)}
                         </tr>`)}
@@ -63,18 +77,18 @@ export const drawServiceTable = memoize((rows, cluster, layout, shown, keepGaps,
                     Show ${countOf(rows.length - visible.length, 'more service')}
                 </button>`}
         </section>`;
-});
+}
 
 /**
  * Returns the rows with trouble or a rollout, and others up to the limit.
  *
  * @param {Row[]} rows
- * @param {Cluster} cluster
+ * @param {View} view
  */
-function mostInteresting(rows, { failovers }) {
+function mostInteresting(rows, { cluster: { failovers }, report }) {
     /** @param {Row} row */
     const isInteresting = ([service, all]) =>
-        !all.length || failovers.has(service) || all.some(it => it.state !== 'UP' || !it.isLatest);
+        !all.length || failovers.has(service) || colorOf(report, service) || all.some(it => it.state !== 'UP' || !it.isLatest);
     const interesting = rows.filter(isInteresting);
     const others = rows.filter(row => !isInteresting(row));
     return [...interesting, ...others.slice(0, Math.max(0, MAX_ROWS - interesting.length))];

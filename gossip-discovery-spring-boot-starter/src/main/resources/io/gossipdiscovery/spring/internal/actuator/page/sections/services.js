@@ -1,5 +1,6 @@
 /* The section "Services". Few instances get a column for each service, more of them a table. */
 
+import { sampleText } from '../facts/call-graph.js';
 import { callsText } from '../facts/calls.js';
 import { reasonText, stateText } from '../facts/states.js';
 import { compareNames } from '../facts/text.js';
@@ -29,16 +30,14 @@ export function layoutFor(instances, absent) {
 /** @param {View} view */
 export function drawServices(view) {
     const rows = rowsOf(view.instances, view.absent, view.query ? undefined : view.cluster.lanes);
-    return view.layout === 'few'
-        ? drawServiceColumns(view, rows)
-        : drawServiceTable(
-              rows,
-              view.cluster,
-              view.layout,
-              view.shown,
-              view.isPointerOverTiles,
-              view.showsAllServices,
-          );
+    const graph = view.report.callGraph;
+    return html`
+        ${view.layout === 'few' ? drawServiceColumns(view, rows) : drawServiceTable(view, rows)}
+        ${graph && graph.services.length > 0 && html`
+            <p class="soft note">
+                Figures cover the last minute and charts 15 minutes, from all callers. Each attempt counts. Shaded parts may
+                lack calls, because a caller has started since. ${sampleText(graph)}
+            </p>`}`;
 }
 
 /**

@@ -1,0 +1,148 @@
+/* The calls to a service as figures and charts: small in its row, and large in its panel. */
+
+import { callsTo, colorOf, isSameName, meanText, percentage, rateText, shareText } from '../facts/call-graph.js';
+import { findRollouts } from '../facts/rollouts.js';
+import { clock, MINUTE, SECOND } from '../facts/text.js';
+import { drawShape, html } from '../lib/draw.js';
+
+/** @import { CallGraph, ServiceCalls } from '../endpoint.js' */
+/** @import { Instance, Report, View } from '../types.js' */
+
+const STEP = 30 * SECOND;
+const TICK = 5 * MINUTE;
+
+/** A chart of shares reaches at least this high, so that a few failures look small. */
+const MIN_TOP_SHARE = 0.1;
+
+/**
+ * @param {Report} report
+ * @param {string} service
+ */
+export function drawCallsTo(report, service) {
+    const it = callsTo(report, service);
+    if (!it || !report.callGraph) {
+        return service && html`<div class="traffic"><span class="none">no calls measured</span></div>`;
+    }
+    const { calls, seconds, failures, declined, waiting, millis } = it.lastMinute;
+    const { rates, failed, incomplete } = readChart(it, report.callGraph);
+    const color = colorOf(report, service);
+    const notes = [waiting && `${waiting} waiting`, color && declined && `${shareText(declined, calls)} declined`].filter(Boolean);
+    return html`
+        <div class="traffic ${color}" data-service=${service}>
+            ${drawBars(rates, Math.max(...rates), incomplete, rates.map((rate, i) => rate * failed[i]))}
+            <span>${drawSeverity(color)}</span>
+            ${calls > 0 && html`
+                <span>${rateText(calls / seconds)}</span>
+                <span>${shareText(failures, calls)} failed</span>
+                <span>${meanText(millis)}</span>`}
+            ${!calls && html`<span class="wide">${waiting ? 'none ended' : 'no call'} in the last minute</span>`}
+            ${notes.length > 0 && html`<span class="wide">${notes.join(', ')}</span>`}
+        </div>`;
+}
+
+/** @param {string} color */
+export function drawSeverity(color) {
+    return color && drawShape(color === 'danger' ? 'down' : 'suspect');
+}
+
+/**
+ * @param {View} view
+ * @param {CallGraph} graph
+ * @param {Instance[]} instances
+ */
+export function drawCharts(view, graph, instances) {
+    const it = callsTo(view.report, view.service);
+    if (!it) {
+        return html`<p class="soft note">No calls to it have been measured.</p>`;
+    }
+    const { calls, seconds, failures, declined, waiting, millis } = it.lastMinute;
+    const chart = readChart(it, graph);
+    const { start, rates, failed, incomplete } = chart;
+    /** @param {number} time */
+    const place = time => ({ left: `${((time - start) / (rates.length * STEP)) * 100}%` });
+    const ticks = [0, 1, 2].map(i => (Math.ceil(start / TICK) + i) * TICK);
+    const marks = listMarks(view, instances).filter(({ at }) => at >= start && at <= Date.parse(graph.time));
+    /** @type {(name: string, value: string, values: number[], format: (top: number) => string, least?: number) => Drawing} */
+    const drawChart = (name, value, values, format, least = 0) => {
+        const top = Math.max(least, ...values);
+        return html`
+            <figure>
+                <figcaption>${name} <b>${value}</b> <small>${top > 0 && `0 to ${format(top)}`}</small></figcaption>
+                <div>
+                    ${drawBars(values, top, incomplete, values === failed ? failed : [])}
+                    ${marks.map(({ at }) => html`<i style=${place(at)}></i>`)}
+                </div>
+            </figure>`;
+    };
+    return html`
+        <div class="charts">
+            ${drawChart('Calls', `${rateText(calls / seconds)}${waiting ? `, ${waiting} waiting` : ''}`, rates, rateText)}
+            ${drawChart('Failed', shareText(failures, calls), failed, percentage, MIN_TOP_SHARE)}
+            ${drawChart('Declined', shareText(declined, calls), chart.declined, percentage, MIN_TOP_SHARE)}
+            ${drawChart('Mean duration', meanText(millis), it.chart.millis, meanText)}
+            <div class="times">
+                ${ticks.map(at => html`<span class="tick" style=${place(at)}>${clock(at)}</span>`)}
+                ${marks.map(({ at, shape }) => html`<span class="mark" style=${place(at)}>${drawShape(shape)}</span>`)}
+            </div>
+            ${marks.slice(-3).map(({ at, shape, text }) => html`<p>${drawShape(shape)} ${clock(at)} ${text}</p>`)}
+            ${incomplete > 0 && html`
+                <p class="soft">
+                    A caller started at ${clock(Date.parse(it.completeSince))}, so the shaded part may lack calls.
+                </p>`}
+        </div>`;
+}
+
+/**
+ * Returns the rollout and the deaths of the shown service, the oldest first.
+ *
+ * @param {View} view
+ * @param {Instance[]} instances
+ */
+function listMarks({ cluster, service, now }, instances) {
+    const deaths = cluster.events.filter(it => it.kind === 'DIED' && isSameName(it.service ?? '', service));
+    return [
+        ...findRollouts(cluster, instances, now).map(it => ({ at: it.began, shape: 'rollout', text: `rollout to ${it.to}` })),
+        ...deaths.map(it => ({ at: it.at, shape: 'dead', text: `${it.member} died` })),
+    ].sort((a, b) => a.at - b.at);
+}
+
+/**
+ * Turns counts into calls a second and shares. `incomplete` is the number of steps whose rate may lack calls.
+ *
+ * @param {ServiceCalls} service
+ * @param {CallGraph} graph
+ */
+function readChart({ chart, completeSince }, { time }) {
+    const { calls } = chart;
+    const start = Date.parse(chart.start);
+    const last = calls.length - 1;
+    // The last step may have only just begun, so its rate includes the step before it.
+    const latest = (calls[last - 1] + calls[last]) / (Date.parse(time) - start - (last - 1) * STEP);
+    const early = Math.max(0, Math.ceil((Date.parse(completeSince) - start) / STEP));
+    /** @param {number[]} counts */
+    const shares = counts => counts.map((count, i) => count && count / calls[i]);
+    return {
+        start,
+        rates: calls.map((count, i) => (i < last ? count / STEP : count && latest) * SECOND),
+        failed: shares(chart.failures),
+        declined: shares(chart.declined),
+        incomplete: early < last ? early : calls.length,
+    };
+}
+
+/**
+ * @param {number[]} values
+ * @param {number} top the value at the top of the chart
+ * @param {number} incomplete how many of the first values may be too low
+ * @param {number[]} failed the part of each value that has failed
+ */
+function drawBars(values, top, incomplete, failed) {
+    /** @param {number[]} heights */
+    const path = heights => heights.map((it, i) => (it ? `M${i} 1h.8v${(-it / top).toFixed(3)}h-.8z` : '')).join('');
+    return html`
+        <svg class="bars" viewBox="0 0 ${values.length} 1" preserveAspectRatio="none" aria-hidden="true">
+            <path d=${path(values)} />
+            <rect width=${incomplete} height="1" />
+            <path class="fill danger" d=${path(failed)} />
+        </svg>`;
+}
