@@ -30,6 +30,7 @@ public final class Demonstration implements AutoCloseable {
               s  stop an instance gracefully
               d  delay the answers of an instance
               f  let an instance fail its calls. If all do, every page names the outage
+              p  let a part of the calls fail on all instances, as after a bad release
               h  heal the slow and the failing instances
               n  start a new instance
               l  start a preview in a lane, and print its link
@@ -136,6 +137,7 @@ public final class Demonstration implements AutoCloseable {
                                                 "The page of orders itself shows whose calls fail: %s/actuator/gossip?service=orders",
                                                 it.url()));
             }
+            case "p" -> failPartly();
             case "h" -> heal();
             case "n" -> {
                 say("Starting another instance ...");
@@ -171,6 +173,12 @@ public final class Demonstration implements AutoCloseable {
             }
         }
         say("No healthy instance is left. Press h to heal, or n to start another one.");
+    }
+
+    private void failPartly() {
+        system.orders().forEach(process -> process.set(Fault.PARTLY_FAILING));
+        sick.clear();
+        say("Every fourth call to orders now fails. Watch its charts: %s?service=orders", page());
     }
 
     private void startLane() {

@@ -8,12 +8,13 @@ import jakarta.servlet.http.HttpServletResponse;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Makes {@code /latest} slow or failing after {@code POST /fault/SLOW} or {@code /fault/FAILING},
- * and stops the application after {@code POST /exit}. The demonstration adds it to its instances.
- * It is not part of the sample's jar.
+ * Makes {@code /latest} slow or failing after a request such as {@code POST /fault/SLOW}, and stops
+ * the application after {@code POST /exit}. The demonstration adds it to its instances. It is not
+ * part of the sample's jar.
  */
 @SuppressWarnings("serial")
 public final class Faults extends HttpFilter {
@@ -25,9 +26,12 @@ public final class Faults extends HttpFilter {
     enum Fault {
         NONE,
         SLOW,
-        FAILING
+        FAILING,
+        /** Every fourth call fails. */
+        PARTLY_FAILING
     }
 
+    private final AtomicInteger calls = new AtomicInteger();
     private volatile Fault fault = Fault.NONE;
 
     @Override
@@ -40,7 +44,7 @@ public final class Faults extends HttpFilter {
         } else if (path.equals(EXIT_PATH) && request.getMethod().equals("POST")) {
             // The shutdown waits for running requests, so this thread must not wait for it.
             new Thread(() -> System.exit(0)).start();
-        } else if (path.equals("/latest") && fault == Fault.FAILING) {
+        } else if (path.equals("/latest") && failsNextCall()) {
             response.setStatus(HttpServletResponse.SC_INTERNAL_SERVER_ERROR);
         } else {
             if (path.equals("/latest") && fault == Fault.SLOW) {
@@ -48,5 +52,10 @@ public final class Faults extends HttpFilter {
             }
             chain.doFilter(request, response);
         }
+    }
+
+    private boolean failsNextCall() {
+        return fault == Fault.FAILING
+                || fault == Fault.PARTLY_FAILING && calls.incrementAndGet() % 4 == 0;
     }
 }
