@@ -5,6 +5,7 @@ import com.deque.html.axecore.selenium.AxeBuilder;
 import com.jayway.jsonpath.JsonPath;
 
 import org.openqa.selenium.By;
+import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -81,6 +82,17 @@ final class Browser implements AutoCloseable {
         driver.get(address);
     }
 
+    /** Tells the open page that the callers have run for long, as their backdated calls pretend. */
+    void backdateCallers() {
+        driver.executeScript(
+                """
+                const values = new Map([['seconds', 60], ['completeSince', '2000-01-01T00:00:00Z']]);
+                Response.prototype.json = async function () {
+                    return JSON.parse(await this.text(), (key, value) => values.get(key) ?? value);
+                };""");
+        await(".bars rect[width='0']", "");
+    }
+
     /** Waits until an element exists that contains a text. */
     void await(String selector, String text) {
         String script =
@@ -105,6 +117,11 @@ final class Browser implements AutoCloseable {
                 Map.of(
                         "features",
                         List.of(Map.of("name", "prefers-color-scheme", "value", "dark"))));
+    }
+
+    void setWidth(int pixels) {
+        var window = driver.manage().window();
+        window.setSize(new Dimension(pixels, window.getSize().height));
     }
 
     void click(String selector) {

@@ -2,6 +2,8 @@ package io.gossipdiscovery.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.balancer.Outcome;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,25 +33,24 @@ class CallsOnThePageTest {
         cluster.awaitCallable(10);
         cluster.keepCallingFrom("shop-1", "cart", "cart-2");
         browser.open(cluster.url("/actuator/gossip"));
-        browser.await("h1:not(.alarm)", "shop avoids cart-2. It gets fewer calls");
-        browser.await(".large-tiles [data-show='cart-2']:has([href='#failing'])", "failing");
+        browser.await("main:has(h1.amber)", "shop avoids cart-2. It gets fewer calls");
+        browser.await(".large-tiles [data-show='cart-2']:has([href='#outlier'])", "avoided");
 
         cluster.keepCallingFrom("shop-1", "orders", ".*");
         cluster.keepCallingFrom("shop-2", "orders", ".*");
         cluster.keepCallingFrom("orders-1", "stock", ".*");
         cluster.keepCallingFrom("orders-1", "cart", "");
-        browser.await(
-                "h1.alarm",
-                "Calls to stock fail. This affects orders, whose calls timed out. Further up, calls from shop fail too.");
-        browser.await(".counts", "5 failing");
-        assertThat(browser.text("main")).containsOnlyOnce("Calls to stock");
+        browser.await("h1.alarm .fact", "100 % of the calls to stock fail");
+        browser.await(".traffic.danger[data-service='stock']", "100 % failed");
+        browser.await(".traffic.danger[data-service='orders']", "100 % failed");
+        assertThat(browser.text("main")).containsOnlyOnce("calls to stock");
         browser.click("h1 [data-service='stock']");
         browser.await(".callers .fails", "100 % failed");
         browser.await(".callees", "No call through the starter since");
         browser.click(".callers [data-service='orders']");
         browser.await(".callers [data-service='shop']", "from 2 instances");
         browser.await(".callees li:not(.fails)", "none failed");
-        browser.await("aside", "Calls to stock fail.");
+        browser.await("aside", "calls to stock fail");
         assertThat(browser.accessibilityProblems()).isEmpty();
         save("desktop", "body", ".last-hour");
 
@@ -59,6 +60,59 @@ class CallsOnThePageTest {
         save("phone", "aside", "aside .actions");
         browser.click(".callers [data-service='shop']");
         browser.await(".callers", "No caller with the starter since");
+        assertThat(browser.consoleMessages()).isEmpty();
+    }
+
+    @Test
+    void aPartialOutageIsAmberAndTheChartsShowIt() throws IOException {
+        List.of("cart", "stock").forEach(it -> cluster.start(it, "1.0.0", 1, 3));
+        cluster.awaitCallable(7);
+        browser.open(cluster.url("/actuator/gossip"));
+        browser.await("h1", "No calls were measured in the last minute.");
+        browser.await(".traffic", "no calls measured");
+        cluster.keepCallingFrom("stock-1", "cart", 10, Outcome.DECLINED);
+        cluster.hangInCall("stock-1", "gateway");
+        browser.await("h1:not(.amber, .alarm)", "All 3 services are up. None of");
+        browser.await(".traffic[data-service='gateway']", "1 waiting");
+
+        cluster.keepCallingFrom("cart-1", "stock", 4, Outcome.TIMEOUT);
+
+        browser.await("h1.amber .fact", "% of the calls to stock fail (since");
+        browser.await("h1.amber .fact", "; before: ");
+        browser.await(".traffic.caution:has(.bars .danger[d^='M'])", "25 % failed");
+        browser.await(".traffic:not(.caution):has(.bars .danger[d=''])", "none failed");
+        assertThat(browser.accessibilityProblems()).isEmpty();
+        save("partial", "body", "main .note");
+
+        browser.click(".traffic[data-service='cart']");
+        browser.await(".charts", "Declined 10 %");
+        browser.await(".charts:has(rect:not([width='0']))", "A caller started at");
+        cluster.start("cart", "1.1.0", 4, 4);
+        cluster.kill("cart-3");
+        browser.await(".charts:has(.mark [href='#rollout'])", "rollout to 1.1.0");
+        browser.await(".charts:has(.mark [href='#dead'])", "cart-3 died");
+        browser.useDarkPhone();
+        save("charts-phone", "aside", ".topology");
+        assertThat(browser.consoleMessages()).isEmpty();
+    }
+
+    @Test
+    void aServiceWhoseCallsFailComesFirstAmongAHundred() throws IOException {
+        cluster.start("stock", "1.0.0", 1, 1);
+        cluster.awaitCallable(2);
+        cluster.keepCallingFrom("stock-1", "gateway", 1, Outcome.SUCCESS);
+        browser.open(cluster.url("/large"));
+        browser.await("h1", "sampled calls failed");
+        browser.await("main .note", "a sample of 2 of 500 members");
+        browser.backdateCallers();
+        browser.await(".services .traffic[data-service='service-7']", "none failed");
+
+        cluster.keepCallingFrom("stock-1", "stock", 4, Outcome.TIMEOUT);
+
+        browser.await("tr:first-child .traffic.caution[data-service='stock']", "25 % failed");
+        save("many", "body", ".services tr:nth-child(12)");
+        browser.useDarkPhone();
+        save("many-phone", "body", ".services tr:nth-child(4)");
         assertThat(browser.consoleMessages()).isEmpty();
     }
 

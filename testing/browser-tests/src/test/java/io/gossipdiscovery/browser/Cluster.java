@@ -20,7 +20,6 @@ import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.lane.LaneBalancers;
 import io.gossipdiscovery.spring.internal.lane.Lanes;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
@@ -166,14 +165,16 @@ final class Cluster implements AutoCloseable {
         members.put(instance.id(), member);
     }
 
-    /** Lets the application call a service that has no instance. */
+    /** Lets the application call a service that has no instance, too often for chance. */
     void failToCall(String service) {
-        assertThatIllegalStateException()
-                .isThrownBy(
-                        () ->
-                                application
-                                        .getBean(LoadBalancerClient.class)
-                                        .execute(service, instance -> "answer"));
+        for (int i = 0; i < 10; i++) {
+            assertThatIllegalStateException()
+                    .isThrownBy(
+                            () ->
+                                    application
+                                            .getBean(LoadBalancerClient.class)
+                                            .execute(service, instance -> "answer"));
+        }
     }
 
     /** The instances whose ids match {@code failing} answer with an error. */
@@ -213,17 +214,9 @@ final class Cluster implements AutoCloseable {
 
     /**
      * Lets the application call a service whose instances all fail, until the cluster is closed.
-     * The first call has failed 30 seconds ago, so the problem appears without a wait.
      */
     void keepFailing(String service) {
         LoadBalancerClient balancer = application.getBean(LoadBalancerClient.class);
-        balancer.choose(service);
-        application
-                .getBean(ApplicationRouting.class)
-                .balancer(service)
-                .orElseThrow()
-                .balancer()
-                .foundNoInstance(System.nanoTime() - Duration.ofSeconds(30).toNanos());
         calls.scheduleWithFixedDelay(
                 () -> call(service, balancer.choose(service), ".*"), 0, 100, TimeUnit.MILLISECONDS);
     }
@@ -234,16 +227,7 @@ final class Cluster implements AutoCloseable {
      * time out.
      */
     void keepCallingFrom(String id, String service, String failing) {
-        RunningNode member = members.get(id);
-        Awaitility.await()
-                .atMost(LIMIT)
-                .until(
-                        () ->
-                                member.catalog().all(service).size()
-                                        == node().catalog().all(service).size());
-        Balancer<CatalogEntry> balancer =
-                new Balancer<>(it -> Target.of(it.instance()), Math::random, Duration.ZERO, false);
-        balancer.update(member.select(service).candidates(), System.nanoTime());
+        Balancer<CatalogEntry> balancer = newBalancer(id, service);
         LongConsumer call =
                 now -> {
                     CatalogEntry chosen = balancer.pick(List.of(), now).orElseThrow();
@@ -257,7 +241,56 @@ final class Cluster implements AutoCloseable {
         }
         calls.scheduleAtFixedRate(
                 () -> call.accept(System.nanoTime()), 0, 200, TimeUnit.MILLISECONDS);
-        member.diagnostics().add(new NamedBalancer(service, balancer));
+        members.get(id).diagnostics().add(new NamedBalancer(service, balancer));
+    }
+
+    /**
+     * Lets the member of an instance call a service until the cluster is closed. It has already
+     * done so for 15 minutes, at a rate that rises and falls. For the last four minutes, one call
+     * in {@code every} has had the outcome.
+     */
+    void keepCallingFrom(String id, String service, int every, Outcome outcome) {
+        Balancer<CatalogEntry> balancer = newBalancer(id, service);
+        long start = System.nanoTime();
+        long change = start - Duration.ofMinutes(4).toNanos();
+        long pause = 8_000_000L * service.length();
+        Map<CatalogEntry, Integer> counts = new HashMap<>();
+        LongConsumer call =
+                now -> {
+                    CatalogEntry chosen = balancer.pick(List.of(), now).orElseThrow();
+                    boolean isHit =
+                            counts.merge(chosen, 1, Integer::sum) % every == 0 && now > change;
+                    Outcome result = isHit ? outcome : Outcome.SUCCESS;
+                    balancer.start(
+                                    chosen,
+                                    now - (result == Outcome.SUCCESS ? pause / 2 : 3 * pause))
+                            .end(result, now);
+                };
+        long age = Duration.ofMinutes(15).toNanos();
+        while (age > 0) {
+            call.accept(start - age);
+            age -= (long) (pause * (1 + 0.2 * Math.sin(age / 2e3 / pause)));
+        }
+        calls.scheduleAtFixedRate(
+                () -> call.accept(System.nanoTime()), 0, pause, TimeUnit.NANOSECONDS);
+        members.get(id).diagnostics().add(new NamedBalancer(service, balancer));
+    }
+
+    /** Lets the member of an instance start a call that never ends. */
+    void hangInCall(String id, String service) {
+        Balancer<CatalogEntry> balancer = newBalancer(id, service);
+        long now = System.nanoTime();
+        balancer.start(balancer.pick(List.of(), now).orElseThrow(), now);
+        members.get(id).diagnostics().add(new NamedBalancer(service, balancer));
+    }
+
+    private Balancer<CatalogEntry> newBalancer(String id, String service) {
+        RunningNode member = members.get(id);
+        await(node -> member.catalog().all(service).size() == node.catalog().all(service).size());
+        Balancer<CatalogEntry> balancer =
+                new Balancer<>(it -> Target.of(it.instance()), Math::random, Duration.ZERO, false);
+        balancer.update(member.select(service).candidates(), System.nanoTime());
+        return balancer;
     }
 
     /** Replaces the response of an instance's member to the query for its calls. */

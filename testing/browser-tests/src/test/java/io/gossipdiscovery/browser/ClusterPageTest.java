@@ -118,13 +118,13 @@ class ClusterPageTest {
         assertPageIsClean();
 
         start = System.nanoTime();
-        browser.search("service-7");
-        browser.await(".counts", "25 up");
+        browser.search("service-77");
+        browser.await(".counts", "5 up");
         print("search", start);
 
         start = System.nanoTime();
-        browser.click("[data-show='service-7-3']");
-        browser.await("aside", "10.9.7.3:7946");
+        browser.click("[data-show='service-77-3']");
+        browser.await("aside", "10.9.77.3:7946");
         print("explanation", start);
         assertPageIsClean();
     }

@@ -55,5 +55,9 @@ class DemonstrationTest {
         browser.click(".service [data-service='orders']");
         browser.await(".callers [data-service='shop']", "failed");
         browser.await("aside .hints", "Seen from shop, it gets fewer calls");
+
+        demonstration.press("p");
+        browser.await("h1.amber .fact", "% of the calls to orders fail");
+        browser.await(".traffic.caution[data-service='orders']", "% failed");
     }
 }

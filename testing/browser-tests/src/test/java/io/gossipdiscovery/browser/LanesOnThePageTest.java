@@ -52,8 +52,8 @@ class LanesOnThePageTest {
                 browser.picture("body", ".last-hour"));
         browser.click("aside [data-service='orders@pr-42']");
         browser.await(".callees [data-service='stock']", "100 % failed");
-        browser.await("h1:not(.alarm)", "");
-        assertThat(browser.text("h1")).doesNotContain("pr-", "fail");
+        browser.await("h1:not(.alarm, .amber)", "None of");
+        assertThat(browser.text("h1")).doesNotContain("pr-");
         browser.useDarkPhone();
         browser.click("[data-close]");
         Files.write(

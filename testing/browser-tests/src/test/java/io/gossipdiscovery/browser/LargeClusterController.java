@@ -1,5 +1,6 @@
 package io.gossipdiscovery.browser;
 
+import io.gossipdiscovery.internal.report.CallGraph;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.MemberDescriptor;
@@ -26,7 +27,7 @@ import java.util.TreeMap;
 @RequestMapping("/large")
 class LargeClusterController {
     static final int COPIES = 498;
-    private static final int SERVICES = 20;
+    private static final int SERVICES = 100;
 
     private final GossipEndpoint endpoint;
 
@@ -44,20 +45,24 @@ class LargeClusterController {
             @RequestParam(required = false) @Nullable String version,
             @RequestParam(required = false) @Nullable Boolean calls) {
         ClusterDescriptor real = endpoint.report(version, null, calls);
-        if (real == null || real.members() == null || real.services() == null) {
-            return real; // nothing has changed
+        if (real == null) {
+            return null;
         }
-        List<MemberDescriptor> members = new ArrayList<>(real.members());
-        Map<String, List<InstanceDescriptor>> services = new TreeMap<>(real.services());
-        MemberDescriptor member = members.get(1);
-        InstanceDescriptor instance = real.services().get("stock").get(0);
-        for (int i = 0; i < COPIES; i++) {
-            String service = "service-" + i % SERVICES;
-            String name = service + "-" + i / SERVICES;
-            String host = "10.9." + i % SERVICES + "." + i / SERVICES;
-            members.add(copy(member, name, host + ":7946", service));
-            services.computeIfAbsent(service, it -> new ArrayList<>())
-                    .add(copy(instance, name, host));
+        List<MemberDescriptor> members = real.members();
+        Map<String, List<InstanceDescriptor>> services = real.services();
+        if (members != null && services != null) { // otherwise, nothing has changed
+            members = new ArrayList<>(members);
+            services = new TreeMap<>(services);
+            MemberDescriptor member = members.get(1);
+            InstanceDescriptor instance = services.get("stock").get(0);
+            for (int i = 0; i < COPIES; i++) {
+                String service = "service-" + i % SERVICES;
+                String name = service + "-" + i / SERVICES;
+                String host = "10.9." + i % SERVICES + "." + i / SERVICES;
+                members.add(copy(member, name, host + ":7946", service));
+                services.computeIfAbsent(service, it -> new ArrayList<>())
+                        .add(copy(instance, name, host));
+            }
         }
         return new ClusterDescriptor(
                 real.time(),
@@ -75,7 +80,32 @@ class LargeClusterController {
                 real.calls(),
                 null,
                 real.diagnosis(),
-                real.callGraph());
+                withCopies(real.callGraph()));
+    }
+
+    /** Gives each copied service the calls to the first real one. */
+    private static @Nullable CallGraph withCopies(@Nullable CallGraph real) {
+        if (real == null || real.services().isEmpty()) {
+            return real;
+        }
+        List<CallGraph.ServiceCalls> services = new ArrayList<>(real.services());
+        CallGraph.ServiceCalls first = services.get(0);
+        for (int i = 0; i < SERVICES; i++) {
+            services.add(
+                    new CallGraph.ServiceCalls(
+                            "service-" + i,
+                            first.lastMinute(),
+                            first.completeSince(),
+                            first.chart()));
+        }
+        return new CallGraph(
+                real.time(),
+                real.members() + COPIES,
+                real.asked(),
+                real.missing(),
+                real.since(),
+                real.edges(),
+                services);
     }
 
     /** Serves the page as an application with a strict policy does. */

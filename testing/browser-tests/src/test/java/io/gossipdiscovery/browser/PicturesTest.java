@@ -1,5 +1,6 @@
 package io.gossipdiscovery.browser;
 
+import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.SiteLink;
@@ -21,7 +22,7 @@ class PicturesTest {
     private static final Path DIRECTORY = Path.of("../../docs/images");
 
     private final Cluster cluster = new Cluster();
-    private final Browser browser = new Browser("--hide-scrollbars", "--window-size=1100,1300");
+    private final Browser browser = new Browser("--hide-scrollbars", "--window-size=1200,1400");
 
     @AfterEach
     void close() {
@@ -100,17 +101,19 @@ class PicturesTest {
                 .forEach(it -> cluster.start(it, "1.4.0", 1, 3));
         cluster.awaitCallable(19);
         for (int i = 1; i <= 3; i++) {
-            cluster.keepCallingFrom("shop-" + i, "orders", ".*");
-            cluster.keepCallingFrom("orders-" + i, "stock", ".*");
-            cluster.keepCallingFrom("orders-" + i, "prices", "");
+            cluster.keepCallingFrom("shop-" + i, "orders", 4, Outcome.TIMEOUT);
+            cluster.keepCallingFrom("orders-" + i, "stock", 4, Outcome.TIMEOUT);
+            cluster.keepCallingFrom("orders-" + i, "prices", 1, Outcome.SUCCESS);
         }
-        cluster.keepCallingFrom("orders-1", "billing", "");
-        cluster.keepCallingFrom("reports-1", "orders", "");
+        cluster.keepCallingFrom("orders-1", "billing", 1, Outcome.SUCCESS);
+        cluster.keepCallingFrom("reports-1", "prices", 1, Outcome.SUCCESS);
         cluster.awaitAgreement();
         browser.open(cluster.url("/actuator/gossip?service=orders"));
-        browser.await("h1", "Further up, calls from shop fail too.");
-        browser.await(".counts", "6 failing");
-        save("callers", "body", ".services");
+        browser.setWidth(1400);
+        browser.await("h1 .fact", "% of the calls to stock fail");
+        browser.backdateCallers();
+        browser.await(".counts", "agree");
+        save("callers", "body", ".callees li:last-child small:last-child");
     }
 
     @Test

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 class ProblemsOnThePageTest {
 
     private static final String ALARM = "h1.alarm";
-    private static final String CALM = "h1:not(.alarm)";
+    private static final String AMBER = "h1.amber";
     private static final String LIST = "#problems + ul";
 
     private final Cluster cluster = new Cluster();
@@ -45,34 +45,34 @@ class ProblemsOnThePageTest {
         browser.open(cluster.url("/actuator/gossip"));
         browser.await("main:not(:has(#problems))", "All 6 services are up.");
         cluster.leave("reports-1");
-        browser.await(CALM, "reports has no instance (since");
+        browser.await(AMBER, "reports has no instance (since");
 
         cluster.announce("edge-1", ProblemKind.BRIDGE_OPEN, "It asks for <b>no token</b>.");
         awaitHeadline(
-                CALM,
+                AMBER,
                 "The bridge edge-1 is open to everybody. It asks for <b>no token</b>.",
                 "open");
         cluster.announce(
                 "stock-1",
                 ProblemKind.TCP_BLOCKED,
                 "10.1.0.2:7946 does not receive TCP data from stock-1.");
-        awaitHeadline(CALM, "10.1.0.2:7946 does not receive TCP data from stock-1.", "tcp");
+        awaitHeadline(AMBER, "10.1.0.2:7946 does not receive TCP data from stock-1.", "tcp");
         cluster.link("edge-1", "west", State.LINKED, "cannot connect to stock in west");
         awaitHeadline(
-                CALM,
+                AMBER,
                 "Site west is not fully usable. Reason: cannot connect to stock in west.",
                 "site");
         cluster.keepFailing("stock");
         cluster.kill("agent-1");
         browser.await(LIST, "No instance of billing is confirmed to be running (since");
         save("last-resort");
-        awaitHeadline(ALARM, "Calls to stock fail.", "calls");
+        awaitHeadline(ALARM, "calls to stock fail", "calls");
 
-        assertThat(browser.text(LIST)).doesNotContain("Calls to stock");
+        assertThat(browser.text(LIST)).doesNotContain("calls to stock");
         browser.await(LIST + " li:last-child", "is open to everybody");
         assertThat(browser.accessibilityProblems()).isEmpty();
         browser.search("stock");
-        browser.await("main:not(:has(" + LIST + " li:nth-child(3))) " + ALARM, "Calls to stock");
+        browser.await("main:not(:has(" + LIST + " li:nth-child(3))) " + ALARM, "calls to stock");
         assertThat(browser.consoleMessages()).isEmpty();
     }
 

@@ -27,7 +27,8 @@ class SitesOnThePageTest {
         cluster.start("edge", "1.0.0", 1, 1);
         cluster.start("orders", "2.4.0", 1, 3);
         browser.open(cluster.url("/actuator/gossip"));
-        browser.await("main:not(:has(#sites))", "3 services are up. 5 instances can be called.");
+        browser.await("main:not(:has(#sites))", "3 services are up.");
+        browser.await(".counts", "5 up");
 
         cluster.link("edge-1", "west", State.LINKED, "");
         cluster.imports("edge-1", "orders", 6, new Instance.Remote("west", false, true, 0));
@@ -35,7 +36,8 @@ class SitesOnThePageTest {
         browser.await(".sites", "2 services, 2,048 instances");
         browser.await(".sites", "round trip 82 ms. Link node: edge-1.Only one link node works.");
         browser.await(".sites", "orders--west 6 instances for failover: all on standby.");
-        browser.await("main:not(:has(#not-called))", "3 services are up. 5 instances can be");
+        browser.await("main:not(:has(#not-called))", "3 services are up.");
+        browser.await(".counts", "5 up");
         browser.await("header", "production in east");
 
         cluster.link("edge-1", "west", State.LINKED, "west does not export stock");
