@@ -6,6 +6,8 @@ import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.internal.report.CallGraph;
 import io.gossipdiscovery.internal.report.CallGraph.Edge;
+import io.gossipdiscovery.internal.report.CallGraph.Figures;
+import io.gossipdiscovery.internal.report.Sentences;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -22,10 +24,10 @@ import java.util.regex.Pattern;
 @Command(
         name = "calls",
         description = {
-            "Lists which application calls which service, and whose calls fail.",
+            "Lists which application calls which service, with the calls of the last minute.",
             "Only calls through the load balancer of this library are known.",
-            "The answer is no if the latest calls of an application to a service fail,",
-            "except with --mermaid. A status such as 404 is no failure."
+            "The answer is no if most calls of an application to a service fail,",
+            "except with --mermaid. A status such as 404 counts as declined, not as failed."
         })
 final class CallsCommand extends ClusterCommand {
 
@@ -89,8 +91,9 @@ final class CallsCommand extends ClusterCommand {
                         "caller",
                         "nodes",
                         "service",
-                        "calls in 30 s",
+                        "calls in 60 s",
                         "failed",
+                        "declined",
                         "duration",
                         "last call",
                         "status");
@@ -101,11 +104,18 @@ final class CallsCommand extends ClusterCommand {
                     it.service(),
                     it.lastMinute().calls(),
                     it.lastMinute().failures(),
-                    it.lastMinute().millis() + " ms",
+                    it.lastMinute().declined(),
+                    duration(it.lastMinute()),
                     it.lastCall().truncatedTo(ChronoUnit.SECONDS),
                     it.failing() ? "failing" : "");
         }
         return table;
+    }
+
+    /** Returns the mean duration, and the number of calls that it lacks because they still wait. */
+    static String duration(Figures it) {
+        return (it.millis() == 0 ? "-" : Sentences.duration(it.millis()))
+                + (it.waiting() == 0 ? "" : " (" + it.waiting() + " waiting)");
     }
 
     private static List<String> mermaid(ClusterDiagnosis calls) {

@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A command that asks the cluster something, prints the answer and ends. */
@@ -61,18 +62,17 @@ abstract class ClusterCommand implements Callable<Integer> {
         }
 
         /**
-         * Returns a copy that ends with a diagnosis. The answer is no if calls fail, or if there is
-         * a problem of one of the given kinds.
+         * Returns a copy that ends with a diagnosis. The answer is no if most calls to a service
+         * fail, or if there is a problem of one of the given kinds.
          */
         Answer with(ClusterDiagnosis found, Set<ProblemKind> kinds) {
             List<Problem> problems = found.diagnosis();
+            Predicate<Problem> isOutage =
+                    it ->
+                            it.affectsCalls() && !it.affected().isEmpty()
+                                    || kinds.contains(it.kind());
             return new Answer(
-                    isYes
-                            && problems.stream()
-                                    .allMatch(
-                                            it ->
-                                                    it.affected().isEmpty()
-                                                            && !kinds.contains(it.kind())),
+                    isYes && problems.stream().noneMatch(isOutage),
                     problems.stream().noneMatch(it -> it.kind() == ProblemKind.CALLS_UNKNOWN),
                     data,
                     Stream.of(text, found.lines(), found.gaps()).flatMap(List::stream).toList());

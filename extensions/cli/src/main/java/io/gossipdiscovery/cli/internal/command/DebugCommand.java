@@ -80,7 +80,10 @@ final class DebugCommand extends ClusterCommand {
         parts.put(
                 "services",
                 ServicesCommand.listAll(
-                        view.catalog(), recentlyTerminated, recentlyTerminated.services(view)));
+                        view.catalog(),
+                        recentlyTerminated,
+                        recentlyTerminated.services(view),
+                        null));
         parts.put("diagnosis", diagnose(cluster, view));
         Catalog catalog = view.catalog();
         if (!catalog.sites().isEmpty()) {

@@ -11,29 +11,39 @@ import io.gossipdiscovery.cli.internal.RecentlyTerminatedInstances;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.internal.report.CallGraph;
+import io.gossipdiscovery.internal.report.CallGraph.Figures;
 import io.gossipdiscovery.internal.report.CatalogProblems;
+import io.gossipdiscovery.internal.report.Sentences;
 import io.gossipdiscovery.internal.report.TerminatedInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.ServiceLane;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
 
 @Command(
         name = "services",
         description = {
-            "Lists services and their instances, and says what is wrong in the cluster.",
+            "Lists services with their instances and calls, and says what is wrong.",
             "The answer is no if a service that existed in the last hour is down,",
-            "or if calls to one fail.",
+            "or if most calls to one fail. Milder problems with calls are only printed.",
             "With a name, the answer is yes if callers can use at least one instance,",
-            "and no calls to it or from it fail.",
+            "unless most calls to it or from it fail.",
             "Failover to another site does not count. Lanes are listed, but never change the answer."
         })
 final class ServicesCommand extends ClusterCommand {
@@ -54,9 +64,10 @@ final class ServicesCommand extends ClusterCommand {
                 RecentlyTerminatedInstances.of(cluster, view);
         Catalog catalog = view.catalog();
         SortedSet<String> known = recentlyTerminated.services(view);
+        ClusterDiagnosis found = ClusterDiagnosis.of(cluster, view);
         if (service.isEmpty()) {
-            return listAll(catalog, recentlyTerminated, known)
-                    .with(ClusterDiagnosis.of(cluster, view), PROBLEMS);
+            return listAll(catalog, recentlyTerminated, known, found.callGraph())
+                    .with(found, PROBLEMS);
         }
         if (!known.contains(service)
                 && catalog.all(service).isEmpty()
@@ -65,20 +76,22 @@ final class ServicesCommand extends ClusterCommand {
             return Answer.unknown("No service is called " + service + ".", service, known);
         }
         String name = known.contains(service) ? known.tailSet(service).first() : service;
-        Answer list = list(catalog, recentlyTerminated, List.of(name), true);
+        Answer list = list(catalog, recentlyTerminated, List.of(name), true, found.callGraph());
         boolean isCalled = !ClusterView.replying(catalog.select(service)).isEmpty();
-        return new Answer(isCalled, list.data(), list.text())
-                .with(ClusterDiagnosis.of(cluster, view).around(name), PROBLEMS);
+        return new Answer(isCalled, list.data(), list.text()).with(found.around(name), PROBLEMS);
     }
 
     /**
      * Lists the services that run, or recently ran, in the local site. Instances of other sites are
      * omitted.
+     *
+     * @param graph the source of the figures of each service, or null to leave them out
      */
     static Answer listAll(
             Catalog catalog,
             RecentlyTerminatedInstances recentlyTerminated,
-            Collection<String> services) {
+            Collection<String> services,
+            @Nullable CallGraph graph) {
         List<String> own = new ArrayList<>();
         for (String service : services) {
             if (catalog.all(service).stream().anyMatch(it -> it.site().isEmpty())
@@ -87,7 +100,7 @@ final class ServicesCommand extends ClusterCommand {
                 own.add(service);
             }
         }
-        Answer list = list(catalog, recentlyTerminated, own, false);
+        Answer list = list(catalog, recentlyTerminated, own, false, graph);
         List<String> text = new ArrayList<>(list.text());
         if (!catalog.sites().isEmpty()) {
             text.add("Instances of other sites are not listed. See: sites");
@@ -104,23 +117,62 @@ final class ServicesCommand extends ClusterCommand {
             Catalog catalog,
             RecentlyTerminatedInstances recentlyTerminated,
             Collection<String> services,
-            boolean isNamed) {
+            boolean isNamed,
+            @Nullable CallGraph graph) {
         Table table = table(catalog, recentlyTerminated, services, isNamed);
-        catalog.lanes()
-                .forEach(
-                        (lane, inLane) ->
-                                inLane.forEach(
-                                        (service, entries) -> {
-                                            if (!isNamed
-                                                    || services.stream()
-                                                            .anyMatch(service::equalsIgnoreCase)) {
-                                                addLane(
-                                                        table,
-                                                        new ServiceLane(service, lane),
-                                                        entries);
-                                            }
-                                        }));
-        return new Answer(true, table.data(), table.text());
+        for (var lane : catalog.lanes().entrySet()) {
+            for (var it : lane.getValue().entrySet()) {
+                if (!isNamed || services.stream().anyMatch(it.getKey()::equalsIgnoreCase)) {
+                    addLane(table, new ServiceLane(it.getKey(), lane.getKey()), it.getValue());
+                }
+            }
+        }
+        List<Map<String, Object>> rows = table.data();
+        List<String> text = new ArrayList<>(table.text());
+        if (graph != null && !rows.isEmpty()) {
+            text.add("");
+            text.addAll(addFigures(rows, graph).text());
+        }
+        return new Answer(true, rows, text);
+    }
+
+    /**
+     * Adds the figures of its service to the JSON of each instance, and returns them as a table.
+     */
+    private static Table addFigures(List<Map<String, Object>> instances, CallGraph graph) {
+        Map<String, Figures> measured = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        graph.services().forEach(it -> measured.put(it.service(), it.lastMinute()));
+        measured.values().removeIf(it -> it.calls() + it.waiting() == 0);
+        Table table = new Table("service", "last minute", "failed", "declined", "duration");
+        Set<String> listed = new HashSet<>();
+        for (Map<String, Object> instance : instances) {
+            String name = String.valueOf(instance.get("service"));
+            Figures it = measured.get(name);
+            instance.put("sampled", graph.asked() < graph.members());
+            if (it != null) {
+                instance.put("lastMinute", it);
+            }
+            if (listed.add(name)) {
+                addRow(table, name, it);
+            }
+        }
+        return table;
+    }
+
+    private static void addRow(Table table, String service, @Nullable Figures it) {
+        if (it == null) {
+            table.add(service, "no measured calls", "", "", "");
+            return;
+        }
+        LongFunction<String> share =
+                part -> it.calls() == 0 ? "-" : Sentences.percentage(part, it.calls());
+        String rate = String.format(Locale.ROOT, "%.2f calls/s", 1.0 * it.calls() / it.seconds());
+        table.add(
+                service,
+                rate,
+                share.apply(it.failures()),
+                share.apply(it.declined()),
+                CallsCommand.duration(it));
     }
 
     /**

@@ -81,11 +81,12 @@ class CallsCommandTest {
 
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.out())
-                .containsPattern("orders +1 +stock +\\d+ +\\d+ +40 ms +2\\S+Z +failing")
-                .containsPattern("shop +1 +cart +\\d+ +0 +40 ms +2\\S+Z\\R")
-                .containsOnlyOnce(" fail. ")
-                .contains(
-                        "Calls to stock fail. This affects orders, whose calls ended with an error. Further up, calls from shop fail too.");
+                .containsPattern("orders +1 +stock +\\d+ +\\d+ +0 +40 ms +2\\S+Z +failing")
+                .containsPattern("shop +1 +cart +\\d+ +0 +0 +40 ms +2\\S+Z\\R")
+                .containsOnlyOnce("This affects")
+                .containsSubsequence(
+                        "100 % of the calls to stock fail",
+                        "This affects orders.", "Further up, 100 % of the calls to orders fail.");
     }
 
     @Test
@@ -117,6 +118,46 @@ class CallsCommandTest {
     }
 
     @Test
+    void servicesHaveTheFiguresOfTheirCalls() {
+        assertThat(cluster.run("services").out())
+                .containsPattern("stock +[\\d.]+ calls/s +100 % +0 % +40 ms")
+                .containsPattern("cart +[\\d.]+ calls/s +0 % +0 % +40 ms")
+                .containsPattern("shop +no measured calls\\R");
+        assertThat(firstInstance("stock").getAsJsonObject("lastMinute").get("failures").getAsInt())
+                .isPositive();
+        assertThat(firstInstance("shop").keySet()).contains("sampled").doesNotContain("lastMinute");
+    }
+
+    private static JsonObject firstInstance(String service) {
+        return JsonParser.parseString(cluster.run("services", service, "--json").out())
+                .getAsJsonArray()
+                .get(0)
+                .getAsJsonObject();
+    }
+
+    @Test
+    void aMinorityOfFailuresIsPrintedButFailsNoCommand() {
+        try (TestCluster other = new TestCluster(KEY)) {
+            Balancer<String> balancer =
+                    new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
+            other.start("stock", "").diagnostics().add(new NamedBalancer("stock", balancer));
+            for (int i = 0; i < 200; i++) {
+                // The calls of the last ten seconds, none of which has a known duration.
+                long now = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(50L * (200 - i));
+                balancer.start("10.0.0.1", now)
+                        .end(i % 5 == 0 ? Outcome.ERROR : Outcome.SUCCESS, now);
+            }
+
+            for (String command : List.of("services", "services stock", "calls", "explain stock")) {
+                Result result = other.run(command.split(" "));
+                assertThat(result.out()).containsPattern("20 % of the .*calls to stock fail");
+                assertThat(result.code()).as(command).isZero();
+            }
+            assertThat(other.run("calls").out()).containsPattern("stock +200 +40 +0 +- +2");
+        }
+    }
+
+    @Test
     void mermaidEscapesNames() {
         assertThat(cluster.run("calls", "--mermaid").out().lines())
                 .containsExactly(
@@ -141,10 +182,10 @@ class CallsCommandTest {
         Result result = cluster.run(command.split(" "));
 
         assertThat(result.code()).isEqualTo(1);
-        assertThat(result.out().lines().filter(it -> it.startsWith("Calls to")))
+        assertThat(result.out().lines().filter(it -> it.contains("of the calls")))
                 .first()
                 .asString()
-                .startsWith("Calls to stock fail.");
+                .startsWith("100 % of the calls to stock fail");
     }
 
     @ParameterizedTest
@@ -155,7 +196,7 @@ class CallsCommandTest {
 
             assertThat(result.code()).isOne();
             assertThat(result.out())
-                    .contains("Calls to stock fail.")
+                    .contains("100 % of the calls to stock fail")
                     .doesNotContain("may be missing");
         }
     }
