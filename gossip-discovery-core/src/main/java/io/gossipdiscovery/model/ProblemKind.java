@@ -28,7 +28,10 @@ public enum ProblemKind {
     /** Calls to a service go to another site. */
     FAILOVER,
 
-    /** Calls to a service go to its fallback address, although gossip has known instances of it. */
+    /**
+     * Calls to a service go to its fallback address, because gossip has no healthy instance of it
+     * any more.
+     */
     FALLBACK,
 
     /**

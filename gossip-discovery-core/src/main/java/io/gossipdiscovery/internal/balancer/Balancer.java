@@ -41,6 +41,12 @@ public final class Balancer<T> {
     /** The default for the maximum time that an instance stays ejected. */
     public static final Duration DEFAULT_EJECTION_TIME = Duration.ofMinutes(5);
 
+    /**
+     * The rank of the platform's name for the service. That address may lead to any of the
+     * instances, so it is nobody's sibling.
+     */
+    public static final int FALLBACK_RANK = Integer.MAX_VALUE;
+
     private final InstanceTable<T> instances;
     private final PriorityChooser priorities;
     private final Reporter reporter;

@@ -50,7 +50,7 @@ final class InstanceTable<T> {
      */
     private final Map<Target, TrackedInstance> records = new LinkedHashMap<>();
 
-    private final Map<List<String>, SiblingBaseline> groups = new HashMap<>();
+    private final Map<List<?>, SiblingBaseline> groups = new HashMap<>();
 
     // Both have exactly the latest candidates. Candidates with the same address share a record.
     private final List<Member<T>> members = new ArrayList<>();
@@ -124,8 +124,10 @@ final class InstanceTable<T> {
     }
 
     private SiblingBaseline groupOf(Candidate<?> candidate) {
+        boolean isFallback = candidate.rank() == Balancer.FALLBACK_RANK;
         return groups.computeIfAbsent(
-                List.of(candidate.site(), candidate.apiVersion()), key -> new SiblingBaseline());
+                List.of(candidate.site(), candidate.apiVersion(), isFallback),
+                key -> new SiblingBaseline());
     }
 
     /**

@@ -267,9 +267,17 @@ public final class CallSurvey {
         return found.stream();
     }
 
-    private static Optional<Problem> detour(String service, List<MemberCalls> all) {
+    /**
+     * Calls leave healthy instances for the fallback only after errors, and those are judged by
+     * themselves.
+     */
+    private Optional<Problem> detour(String service, List<MemberCalls> all) {
+        boolean isHealthy = CatalogProblems.isHealthy(catalog.all(service));
         List<MemberCalls> diverted =
-                all.stream().filter(it -> !it.callee().detour().isEmpty()).toList();
+                all.stream()
+                        .filter(it -> !it.callee().detour().isEmpty())
+                        .filter(it -> !(isHealthy && it.callee().detour().equals(Callee.FALLBACK)))
+                        .toList();
         if (diverted.isEmpty()) {
             return Optional.empty();
         }

@@ -129,8 +129,10 @@ public final class ProblemTracker {
             found.addAll(judge(it, nowNanos));
             if (it.balancer().window().isInUse(nowNanos)) {
                 active.add(it.service());
-                if (it.hasFallenBack().getAsBoolean()) {
-                    found.add(fallback(catalog, it.service()));
+                // A detour around healthy instances follows errors, which are judged above.
+                if (it.hasFallenBack().getAsBoolean()
+                        && !CatalogProblems.isHealthy(catalog.all(it.service()))) {
+                    found.add(fallback(it.service()));
                     fallenBack.add(it.service());
                 }
             }
@@ -167,14 +169,12 @@ public final class ProblemTracker {
                 .toList();
     }
 
-    private static Problem fallback(Catalog catalog, String service) {
+    private static Problem fallback(String service) {
         return new Problem(
                 ProblemKind.FALLBACK,
                 service,
                 true,
                 "Calls to " + service + " go to the fallback address.",
-                CatalogProblems.isHealthy(catalog.all(service))
-                        ? "Calls to the instances that gossip knows have failed. Check their logs."
-                        : "Gossip has no usable instance of it any more. That is expected if you have switched gossip off in that service. Otherwise, check whether its instances run and can join the cluster.");
+                "Gossip has no usable instance of it any more. That is expected if you have switched gossip off in that service. Otherwise, check whether its instances run and can join the cluster.");
     }
 }

@@ -11,8 +11,14 @@ import static io.gossipdiscovery.internal.balancer.Outcome.SUCCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import org.junit.jupiter.api.Test;
+import io.gossipdiscovery.routing.Candidate;
+import io.gossipdiscovery.routing.Priority;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -136,5 +142,24 @@ class InstanceTableTest {
 
     private String choose(String... left) {
         return stock.balancer.pick(List.of(left), List.of(), stock.now).orElseThrow();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", Balancer.FALLBACK_RANK + ", 0"})
+    void aLastResortIsASiblingButTheFallbackIsNot(int rank, int outliers) {
+        Balancer<String> calls =
+                new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
+        Candidate<String> pod = Candidate.of("pod", Priority.HEALTHY);
+        calls.update(
+                List.of(pod, pod.withInstance("other").withPriority(Priority.LAST_RESORT, rank)),
+                0);
+
+        for (int second = 0; second < 60; second++) {
+            long nanos = Duration.ofSeconds(second).toNanos();
+            calls.start("other", nanos).end(Outcome.SUCCESS, nanos);
+            calls.start("pod", nanos).end(Outcome.ERROR, nanos);
+        }
+
+        assertThat(calls.faults()).hasSize(outliers);
     }
 }

@@ -126,10 +126,11 @@ class ProblemTrackerTest {
 
         call(12, 1, () -> Outcome.SUCCESS);
 
-        assertThat(problems)
-                .map(Problem::detail)
-                .containsExactly(
-                        "Calls to the instances that gossip knows have failed. Check their logs.");
+        assertThat(problems).isEmpty();
+
+        call(30, 1, () -> Outcome.ERROR);
+
+        assertThat(problems).extracting(Problem::kind).containsExactly(CALLS_FAIL);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.migration;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Selection;
+import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Candidate;
@@ -269,7 +270,8 @@ final class InstanceListMerger {
                             all.add(
                                     Candidate.of(it, Priority.LAST_RESORT)
                                             .withPriority(
-                                                    Priority.LAST_RESORT, Integer.MAX_VALUE)));
+                                                    Priority.LAST_RESORT,
+                                                    Balancer.FALLBACK_RANK - 1)));
             return List.copyOf(all);
         }
 

@@ -72,6 +72,11 @@ final class ServiceDescriber {
         FailoverDescriptor failover = FailoverDescriptor.of(decisions.selection(name)).orElse(null);
         if (failover != null && failover.here() == 0) {
             state = failover.lastResort() ? ServiceState.NO_REPLY : ServiceState.FAILED_OVER;
+        } else if (state == ServiceState.NOT_CALLABLE
+                && decisions.selection(name).leftOut().containsValue(InstanceState.FAILING)) {
+            // Calls leave failing instances only for something better, and only the fallback is
+            // left.
+            state = ServiceState.FALLBACK;
         }
         Instant failingSince =
                 tried != null && tried.found() == Found.NOWHERE ? tried.first() : null;

@@ -63,7 +63,10 @@ public record ServiceDescriptor(
          */
         OTHER_REGISTRY,
 
-        /** Gossip has no usable instance, and the fallback address has answered the latest call. */
+        /**
+         * Calls go to the fallback address, because gossip has no usable instance or calls to its
+         * instances fail.
+         */
         FALLBACK,
         /**
          * This application has tried to call the service, but has seen no instance of it in the

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.internal.discovery;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Candidate;
@@ -102,6 +103,6 @@ final class Fallback {
 
     Candidate<ServiceInstance> candidate() {
         Priority priority = connects ? Priority.STANDBY : Priority.LAST_RESORT;
-        return Candidate.of(instance, priority).withPriority(priority, Integer.MAX_VALUE);
+        return Candidate.of(instance, priority).withPriority(priority, Balancer.FALLBACK_RANK);
     }
 }

@@ -9,17 +9,21 @@ import com.jayway.jsonpath.JsonPath;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.balancer.CandidateSubset;
+import io.gossipdiscovery.internal.node.NodeDiagnostics;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.MeterRegistry;
 
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -28,12 +32,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.client.loadbalancer.ResponseData;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.http.HttpStatus;
 import org.springframework.web.client.HttpClientErrorException.NotFound;
 import org.springframework.web.client.RestClient;
 
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,6 +50,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -151,6 +159,43 @@ class FallbackCallsTest {
 
         assertThatThrownBy(() -> call(caller)).hasMessageContaining("I/O error");
         assertThat(call(caller)).isEqualTo("platform");
+    }
+
+    @Test
+    void aDetourAfterErrorsIsNoProblemOfItsOwn() throws IOException {
+        node(caller).register(instance);
+        Callable<String> call = this::callFailingPod;
+        ConditionFactory calling = await().atMost(LIMIT).pollInterval(Duration.ofMillis(5));
+        calling.until(call, "fallback"::equals);
+        calling.until(call, "pod"::equals); // a recovery trial
+        assertThat(shownState(caller)).isEqualTo("FALLBACK");
+        for (int i = 0; i < 100; i++) {
+            callFailingPod();
+        }
+        calling.until(call, "fallback"::equals);
+
+        NodeDiagnostics diagnostics = caller.getBean(NodeLifecycle.class).discovery().diagnostics();
+        assertThat(diagnostics.diagnose().problems())
+                .filteredOn(it -> it.services().contains(service))
+                .allMatch(it -> it.kind() == ProblemKind.CALLS_FAIL);
+        assertThat(shownState(caller)).isEqualTo("FALLBACK");
+    }
+
+    /** Makes a call that succeeds only at the fallback, and returns the id of the instance. */
+    private String callFailingPod() throws IOException {
+        StringBuilder id = new StringBuilder();
+        caller.getBean(LoadBalancerClient.class)
+                .execute(
+                        service,
+                        it -> {
+                            id.append(it.getInstanceId());
+                            HttpStatus status =
+                                    balancer(caller).isFallback(it)
+                                            ? HttpStatus.OK
+                                            : HttpStatus.BAD_GATEWAY;
+                            return new ResponseData(status, null, null, null);
+                        });
+        return id.toString();
     }
 
     @Test
