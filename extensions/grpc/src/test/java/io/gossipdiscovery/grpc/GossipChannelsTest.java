@@ -393,7 +393,11 @@ class GossipChannelsTest {
                                                     .diagnose()
                                                     .callGraph()
                                                     .edges())
-                                    .allMatch(it -> it.calls() > 0 && it.failures() == it.calls())
+                                    .allMatch(it -> it.lastMinute().calls() > 0)
+                                    .allMatch(
+                                            it ->
+                                                    it.lastMinute().failures()
+                                                            == it.lastMinute().calls())
                                     .map(CallGraph.Edge::service)
                                     .containsExactlyInAnyOrder("orders", "vets");
                         });

@@ -16,6 +16,7 @@ import io.gossipdiscovery.integration.LaneApplications.MvcGateway;
 import io.gossipdiscovery.integration.LaneApplications.Orders;
 import io.gossipdiscovery.integration.LaneApplications.Shop;
 import io.gossipdiscovery.integration.LaneApplications.WebFluxGateway;
+import io.gossipdiscovery.internal.balancer.CallSeries;
 import io.gossipdiscovery.internal.report.CallGraph.Edge;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.transport.encryption.KeyRing;
@@ -365,8 +366,9 @@ class LanesTest {
                 var calls =
                         caller.getBean(ApplicationRouting.class)
                                 .balancer(service)
-                                .flatMap(it -> it.balancer().window().summary(System.nanoTime()));
-                assertThat(calls.map(it -> it.failures()).orElse(0L)).as(service).isZero();
+                                .map(it -> it.balancer().window().series(0, System.nanoTime()))
+                                .map(it -> it.between(0, CallSeries.SECONDS));
+                assertThat(calls.map(it -> it.errors()).orElse(0L)).as(service).isZero();
             }
         }
     }

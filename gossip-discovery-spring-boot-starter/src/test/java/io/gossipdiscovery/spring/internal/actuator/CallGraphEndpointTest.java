@@ -58,7 +58,8 @@ class CallGraphEndpointTest {
                         List.of(gateway, start("shop", "orders"), start("orders", "stock")));
         ConfigurableApplicationContext stock = start("stock", "");
         load.scheduleWithFixedDelay(() -> call(gateway), 0, 100, TimeUnit.MILLISECONDS);
-        await().atMost(LIMIT).until(() -> read(stock, "edges[?(@.calls > 0)].service").size() == 3);
+        await().atMost(LIMIT)
+                .until(() -> read(stock, "edges[?(@.lastMinute.calls > 0)].service").size() == 3);
 
         List<Object> alarms = new CopyOnWriteArrayList<>();
         var watch =
