@@ -153,13 +153,6 @@ tests:
   - name: each kind in the list of problems causes one alert
     interval: 1m
     input_series:
-      # With the scrape configuration of the guide, all applications have the same job.
-      - series: gossip_calls_failing{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", job="spring", instance="a"}
-        values: 0x9 1
-      - series: gossip_calls_failing{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", job="spring", instance="b"}
-        values: 0x9 1
-      - series: gossip_calls_failing{gossip_cluster="shop", gossip_application="stock", gossip_service="tax", job="spring", instance="c"}
-        values: 0x10
       - series: gossip_problems{gossip_cluster="shop", kind="site_impaired", job="cart", instance="a"}
         values: 0x8 1 1
       - series: gossip_problems{gossip_cluster="shop", kind="site_impaired", job="stock", instance="c"}
@@ -172,13 +165,26 @@ tests:
       - expr: sum by (alertname, kind) (ALERTS{alertstate="firing"})
         eval_time: 10m
         exp_samples:
-          - { labels: '{alertname="GossipCallsFail"}', value: 1 }
           - { labels: '{alertname="GossipProblem", kind="site_impaired"}', value: 1 }
           - { labels: '{alertname="GossipProblem", kind="tcp_blocked"}', value: 1 }
           - { labels: '{alertname="GossipProblem", kind="bridge_open"}', value: 1 }
+
+  # The outage begins at 10m. The alert fires in each of the 47 minutes from 14m to 60m.
+  - name: behind a circuit breaker that admits three calls a minute, the critical alert fires and stays
+    interval: 1m
+    input_series:
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="success", instance="a"}
+        values: 0+6000x10 60000x49
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="error", instance="a"}
+        values: 0x10 50+3x49
+    promql_expr_test:
+      - expr: sum by (alertname) (count_over_time(ALERTS{alertstate="firing"}[1h]))
+        eval_time: 1h
+        exp_samples:
+          - { labels: '{alertname="GossipCallsFail"}', value: 47 }
     alert_rule_test:
       - alertname: GossipCallsFail
-        eval_time: 10m
+        eval_time: 14m
         exp_alerts:
           - exp_labels:
               severity: critical
@@ -187,7 +193,92 @@ tests:
               gossip_service: stock
             exp_annotations:
               summary: Most calls from cart to stock fail
-              description: "Instances that report this: 2. If several services fail, any cluster page shows where the failures begin."
+              description: "100% have failed in the last 3 minutes. If several services fail, any cluster page shows where the failures begin."
+
+  # Ten pods each call every 10 seconds, and each call fails with a probability of 10 %.
+  - name: a steady minority of failures is a lasting warning, and never critical
+    interval: 1m
+    input_series:
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="error", instance="a"}
+        values: 0 0 2 3 5 6 7 7 7 7 8 8 9 10 10 10 11 12 12 13 13 16 17 17 18 18 20 20 20 21 22 23 23 23 24 24 24 25 25 25 27 27 28 29 31 31 31 33 34 34 34 35 35 35 37 39 40 40 40 41 41
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="success", instance="a"}
+        values: 0 6 10 15 19 24 29 35 41 47 52 58 63 68 74 80 85 90 96 101 107 110 115 121 126 132 136 142 148 153 158 163 169 175 180 186 192 197 203 209 213 219 224 229 233 239 245 249 254 260 266 271 277 283 287 291 296 302 308 313 319
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="error", instance="b"}
+        values: 0 1 1 3 3 4 4 4 6 6 6 6 7 8 8 8 8 8 10 10 10 10 10 10 11 11 12 12 12 13 13 13 13 13 14 15 15 16 16 16 16 17 17 17 17 17 19 20 21 21 21 22 22 24 26 29 29 30 31 31 31
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="success", instance="b"}
+        values: 0 5 11 15 21 26 32 38 42 48 54 60 65 70 76 82 88 94 98 104 110 116 122 128 133 139 144 150 156 161 167 173 179 185 190 195 201 206 212 218 224 229 235 241 247 253 257 262 267 273 279 284 290 294 298 301 307 312 317 323 329
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="error", instance="c"}
+        values: 0 2 3 4 7 7 7 7 7 8 9 9 10 10 10 10 10 10 12 14 15 15 15 15 16 17 17 17 17 17 17 17 17 18 18 18 19 20 21 21 21 22 22 22 22 23 23 23 23 23 23 24 24 25 25 28 29 30 32 33 33
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="success", instance="c"}
+        values: 0 4 9 14 17 23 29 35 41 46 51 57 62 68 74 80 86 92 96 100 105 111 117 123 128 133 139 145 151 157 163 169 175 180 186 192 197 202 207 213 219 224 230 236 242 247 253 259 265 271 277 282 288 293 299 302 307 312 316 321 327
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="error", instance="d"}
+        values: 0 0 0 1 1 1 2 2 2 2 3 3 4 7 7 7 7 8 8 9 10 11 11 11 12 13 14 15 15 15 15 15 15 16 16 16 16 16 16 16 18 18 19 19 20 21 21 21 21 22 22 22 24 25 26 26 27 28 28 28 28
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="success", instance="d"}
+        values: 0 6 12 17 23 29 34 40 46 52 57 63 68 71 77 83 89 94 100 105 110 115 121 127 132 137 142 147 153 159 165 171 177 182 188 194 200 206 212 218 222 228 233 239 244 249 255 261 267 272 278 284 288 293 298 304 309 314 320 326 332
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="error", instance="e"}
+        values: 0 0 0 1 1 2 2 4 5 6 6 7 8 9 9 10 11 13 15 15 16 17 18 18 18 18 19 19 20 21 22 22 22 23 23 23 25 25 26 27 27 29 32 34 34 35 36 37 37 37 38 38 38 39 39 40 40 41 41 42 42
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="success", instance="e"}
+        values: 0 6 12 17 23 28 34 38 43 48 54 59 64 69 75 80 85 89 93 99 104 109 114 120 126 132 137 143 148 153 158 164 170 175 181 187 191 197 202 207 213 217 220 224 230 235 240 245 251 257 262 268 274 279 285 290 296 301 307 312 318
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="error", instance="f"}
+        values: 0 0 1 1 4 4 4 5 5 7 7 10 11 11 14 14 15 15 15 15 16 16 17 18 19 19 21 21 21 21 22 22 24 25 25 26 26 27 27 27 28 29 29 29 29 29 29 29 29 29 30 30 31 31 31 31 31 32 32 33 35
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="success", instance="f"}
+        values: 0 6 11 17 20 26 32 37 43 47 53 56 61 67 70 76 81 87 93 99 104 110 115 120 125 131 135 141 147 153 158 164 168 173 179 184 190 195 201 207 212 217 223 229 235 241 247 253 259 265 270 276 281 287 293 299 305 310 316 321 325
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="error", instance="g"}
+        values: 0 0 0 0 2 4 4 5 5 6 8 9 9 11 12 12 13 13 13 13 14 14 14 14 16 16 16 17 18 19 19 20 21 21 21 21 22 23 23 24 24 24 24 24 25 25 26 27 29 32 32 32 32 33 33 34 34 36 37 37 39
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="success", instance="g"}
+        values: 0 6 12 18 22 26 32 37 43 48 52 57 63 67 72 78 83 89 95 101 106 112 118 124 128 134 140 145 150 155 161 166 171 177 183 189 194 199 205 210 216 222 228 234 239 245 250 255 259 262 268 274 280 285 291 296 302 306 311 317 321
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="error", instance="h"}
+        values: 0 2 2 4 6 8 8 9 10 11 12 13 15 17 17 18 18 18 19 20 20 20 20 22 22 22 25 26 27 28 28 28 29 29 29 29 30 31 32 34 34 35 35 37 37 37 37 39 39 40 42 42 42 43 43 44 44 45 46 46 46
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="success", instance="h"}
+        values: 0 4 10 14 18 22 28 33 38 43 48 53 57 61 67 72 78 84 89 94 100 106 112 116 122 128 131 136 141 146 152 158 163 169 175 181 186 191 196 200 206 211 217 221 227 233 239 243 249 254 258 264 270 275 281 286 292 297 302 308 314
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="error", instance="i"}
+        values: 0 0 0 0 1 1 5 6 6 6 7 11 11 11 12 12 12 13 13 13 14 14 14 16 17 17 17 18 19 19 20 20 20 21 21 21 21 22 22 23 25 25 26 26 27 27 28 29 31 34 35 37 38 39 39 39 40 40 40 40 40
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="success", instance="i"}
+        values: 0 6 12 18 23 29 31 36 42 48 53 55 61 67 72 78 84 89 95 101 106 112 118 122 127 133 139 144 149 155 160 166 172 177 183 189 195 200 206 211 215 221 226 232 237 243 248 253 257 260 265 269 274 279 285 291 296 302 308 314 320
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="error", instance="j"}
+        values: 0 1 3 3 4 4 5 6 6 6 8 9 9 10 10 11 11 11 12 12 12 13 14 15 16 16 17 18 18 20 20 20 20 21 21 21 23 24 24 26 27 28 28 29 29 29 29 30 32 32 33 35 35 36 36 36 36 37 37 38 38
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="success", instance="j"}
+        values: 0 5 9 15 20 26 31 36 42 48 52 57 63 68 74 79 85 91 96 102 108 113 118 123 128 134 139 144 150 154 160 166 172 177 183 189 193 198 204 208 213 218 224 229 235 241 247 252 256 262 267 271 277 282 288 294 300 305 311 316 322
+    promql_expr_test:
+      - expr: sum by (alertname) (count_over_time(ALERTS{alertstate="firing"}[1h]))
+        eval_time: 1h
+        exp_samples:
+          - { labels: '{alertname="GossipSomeCallsFail"}', value: 50 }
+
+  - name: one failing pod among busier ones is only a warning
+    interval: 1m
+    input_series:
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="error", instance="a"}
+        values: 0+10x30
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="success", instance="b"}
+        values: 0+90x30
+    promql_expr_test:
+      - expr: sum by (alertname) (count_over_time(ALERTS{alertstate="firing"}[30m]))
+        eval_time: 30m
+        exp_samples:
+          - { labels: '{alertname="GossipSomeCallsFail"}', value: 20 }
+
+  - name: usual errors, declined calls, a burst, a restart and a few rare calls cause no alert
+    interval: 1m
+    input_series:
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="success", instance="a"}
+        values: 0+98x30 0+98x29
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="error", instance="a"}
+        values: 0+2x30 0+2x29
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="search", outcome="declined", instance="a"}
+        values: 0+100x60
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="search", outcome="error", instance="a"}
+        values: 0x60
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="tax", outcome="success", instance="a"}
+        values: 0+100x20 2000+100x39
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="tax", outcome="error", instance="a"}
+        values: 0x20 100x39
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="reports", outcome="error", instance="a"}
+        values: 0x20 2x39
+    promql_expr_test:
+      - expr: sum by (alertname) (count_over_time(ALERTS{alertstate="firing"}[1h]))
+        eval_time: 1h
+        exp_samples: []
 
   - name: each problem with a site causes one alert for the cluster
     interval: 1m

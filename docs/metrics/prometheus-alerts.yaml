@@ -6,16 +6,36 @@
 groups:
   - name: gossip-discovery
     rules:
-      # The first two rules read the same list of problems as the log and the health details.
-      # A problem is in that list only after it has lasted, so failing calls need no further delay.
+      # The first two rules add up the instances of the calling application. They need a scrape at least once a minute.
+      # The minimum of failed calls is low, because an open circuit breaker may admit only three calls a minute.
       - alert: GossipCallsFail
-        expr: count by (gossip_cluster, namespace, gossip_application, gossip_service) (gossip_calls_failing > 0)
+        expr: |
+          (sum by (gossip_cluster, namespace, gossip_application, gossip_service) (increase(gossip_calls_total{outcome="error"}[3m])) >= 5)
+            /
+          sum by (gossip_cluster, namespace, gossip_application, gossip_service) (increase(gossip_calls_total[3m])) > 0.5
+        for: 1m
         labels:
           severity: critical
         annotations:
           summary: "Most calls from {{ $labels.gossip_application }} to {{ $labels.gossip_service }} fail"
-          description: "Instances that report this: {{ $value }}. If several services fail, any cluster page shows where the failures begin."
+          description: "{{ $value | humanizePercentage }} have failed in the last 3 minutes. If several services fail, any cluster page shows where the failures begin."
 
+      # The delay is longer than the range, so that one burst of errors causes no warning.
+      - alert: GossipSomeCallsFail
+        expr: |
+          (sum by (gossip_cluster, namespace, gossip_application, gossip_service) (increase(gossip_calls_total{outcome="error"}[5m])) >= 5)
+            /
+          sum by (gossip_cluster, namespace, gossip_application, gossip_service) (increase(gossip_calls_total[5m])) > 0.05
+            unless on (gossip_cluster, namespace, gossip_application, gossip_service)
+          ALERTS{alertname="GossipCallsFail", alertstate="firing"}
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Some calls from {{ $labels.gossip_application }} to {{ $labels.gossip_service }} keep failing"
+          description: "{{ $value | humanizePercentage }} have failed in the last 5 minutes. Look at the log of that service, and at its latest rollout."
+
+      # This rule reads the same list of problems as the log and the health details.
       - alert: GossipProblem
         expr: count by (gossip_cluster, namespace, kind) (gossip_problems{kind!="calls_fail"} > 0)
         for: 1m

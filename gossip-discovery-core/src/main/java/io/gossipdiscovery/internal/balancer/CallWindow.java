@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Counts the calls to one service for 15 minutes, and does not judge them. It counts by the second,
@@ -28,6 +29,7 @@ public final class CallWindow {
 
     private volatile @Nullable Long usedNanos;
     private volatile Symptom latestError = Symptom.ERROR;
+    private volatile Consumer<Outcome> counter = any -> {};
 
     /** The {@link CallCounts} of one second. */
     static final class Second {
@@ -92,6 +94,7 @@ public final class CallWindow {
         Second end = current(nowNanos);
         end.calls++;
         end.declined += isDeclined ? 1 : 0;
+        counter.accept(isDeclined ? Outcome.DECLINED : Outcome.SUCCESS);
     }
 
     synchronized void addError(Symptom symptom, long nowNanos) {
@@ -99,6 +102,15 @@ public final class CallWindow {
         end.calls++;
         end.errors++;
         latestError = symptom;
+        counter.accept(Outcome.ERROR);
+    }
+
+    /**
+     * Also passes each further call to a counter, as {@code SUCCESS}, {@code DECLINED} or {@code
+     * ERROR}. The counter must not block.
+     */
+    public void setCounter(Consumer<Outcome> counter) {
+        this.counter = counter;
     }
 
     private Second current(long nowNanos) {

@@ -5,7 +5,7 @@ import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.CallWindow;
-import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.Diagnosis;
 import io.gossipdiscovery.internal.report.EncryptionStatus;
@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -44,6 +45,7 @@ public final class NodeDiagnostics implements Diagnostics {
     private final Seeds seeds;
     private final SharedResult<SettingsComparison> settings =
             new SharedResult<>(this::askForSettings);
+    private volatile Consumer<NamedBalancer> onBalancer = any -> {};
 
     NodeDiagnostics(Node node, Seeds seeds) {
         this.node = node;
@@ -57,16 +59,23 @@ public final class NodeDiagnostics implements Diagnostics {
 
     /**
      * Adds a load balancer until the subscription is closed. The node then runs its port checks,
-     * and {@link #problems} reports when most of its calls fail.
+     * and {@link #problems} reports when its calls fail.
      */
-    public Subscription add(PortCheckScheduler.NamedBalancer balancer) {
+    public Subscription add(NamedBalancer balancer) {
         node.view().driver().balancers().add(balancer);
+        onBalancer.accept(balancer);
         startChecksSoon();
         return () -> {
             if (node.view().driver().balancers().remove(balancer)) {
                 node.diagnosis().outgoing.keep(balancer, System.nanoTime());
             }
         };
+    }
+
+    /** Sets the listener that gets each present and future load balancer at least once. */
+    public void setBalancerListener(Consumer<NamedBalancer> listener) {
+        onBalancer = listener;
+        node.view().driver().balancers().forEach(listener);
     }
 
     /**

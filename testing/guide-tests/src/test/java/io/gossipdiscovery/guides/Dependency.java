@@ -9,6 +9,7 @@ enum Dependency {
     MIGRATION("gossip-discovery-migration"),
     EUREKA_CLIENT("spring-cloud-netflix-eureka-client|eureka-(client|core)-\\d"),
     EUREKA_SERVER(".*(eureka-server|jersey|freemarker)"),
+    RESOURCE_SERVER("spring-boot-(starter-)?security|spring-security-(?!crypto)"),
     CONSUL(".*consul");
 
     private final String jarPrefix;

@@ -33,7 +33,8 @@ final class ExampleCode {
         import io.gossipdiscovery.spring.discovery.*;
         import io.gossipdiscovery.spring.events.*;
         import io.gossipdiscovery.spring.registration.*;
-        import org.springframework.boot.*;
+        import org.springframework.beans.factory.annotation.Value;
+            import org.springframework.boot.*;
         import org.springframework.boot.autoconfigure.SpringBootApplication;
         import org.springframework.boot.restclient.RestTemplateBuilder;
         import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;
@@ -43,6 +44,12 @@ final class ExampleCode {
         import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
         import org.springframework.context.annotation.*;
         import org.springframework.context.event.EventListener;
+            import org.springframework.core.annotation.Order;
+            import org.springframework.security.config.Customizer;
+            import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+            import org.springframework.security.core.userdetails.*;
+            import org.springframework.security.provisioning.InMemoryUserDetailsManager;
+            import org.springframework.security.web.SecurityFilterChain;
         import org.springframework.web.bind.annotation.*;
         import org.springframework.web.client.*;
         import org.springframework.web.service.annotation.GetExchange;

@@ -2,11 +2,13 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
 import io.gossipdiscovery.internal.node.NodeDiagnostics;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.spring.internal.actuator.SelfDescriptor.Encryption;
@@ -24,10 +26,13 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.context.ApplicationListener;
 
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -50,10 +55,9 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
      */
     static final int MAX_UNKNOWN_NAMES = 32;
 
-    /** Stands for the failing services beyond {@link #MAX_UNKNOWN_NAMES}. */
+    /** Stands for the called names beyond {@link #MAX_UNKNOWN_NAMES}. */
     private static final String OTHERS = "other services";
 
-    private static final String CALLS_FAILING = "gossip.calls.failing";
     private static final String SERVICE = "gossip.service";
     private static final String REJECTED = "rejected.";
 
@@ -68,6 +72,9 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     private final Set<String> named = new HashSet<>();
 
     private int unknownNames;
+
+    /** The calls by tag. They outlive nodes and gRPC channels. Guarded by this object. */
+    private final Map<String, Map<Outcome, LongAdder>> calls = new HashMap<>();
 
     /**
      * Creates the meters of a node.
@@ -91,7 +98,10 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         bindThrottled(registry, "bytes_per_second", "gossip.throttled");
         bindThrottled(registry, "metadata_changes", "metadata.throttled");
         sites.add(new SiteMeters(node, tags, registry));
-        registries.add(registry);
+        synchronized (this) {
+            registries.add(registry);
+            calls.forEach((tag, counts) -> bindCalls(registry, tag, counts));
+        }
         update();
     }
 
@@ -107,7 +117,10 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
                 .filter(it -> watched.getAndSet(it) != it)
                 .ifPresent(
                         it -> {
-                            it.watch(it.diagnostics()::problems, this::bindFailing, Runnable::run);
+                            // A preview must not raise an alert about the shared services.
+                            if (!node.config().labels().containsKey(NodeMetadata.LANE)) {
+                                it.diagnostics().setBalancerListener(this::countCalls);
+                            }
                             it.watch(catalog -> sites.forEach(meters -> meters.update(called)));
                         });
     }
@@ -130,33 +143,30 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         return service;
     }
 
-    private Stream<String> failing(List<Problem> problems) {
-        return problems.stream()
-                .filter(it -> it.kind() == ProblemKind.CALLS_FAIL)
-                .map(it -> tagOf(it.subject()));
+    private synchronized void countCalls(NamedBalancer of) {
+        var counts = calls.computeIfAbsent(tagOf(of.service()), this::newCounts);
+        of.balancer().window().setCounter(it -> Objects.requireNonNull(counts.get(it)).increment());
     }
 
-    /** The problems also cover calls by gRPC, of which this class learns in no other way. */
-    private void bindFailing(List<Problem> problems) {
-        for (String service : failing(problems).distinct().toList()) {
-            var gauge =
-                    gauge(
-                                    CALLS_FAILING,
-                                    running ->
-                                            failing(running.diagnostics().problems())
-                                                            .anyMatch(service::equals)
-                                                    ? 1
-                                                    : 0)
-                            .tag(SERVICE, service)
-                            .description(
-                                    "1 while most calls of this application to a service fail, for each service that has had this problem");
-            // Micrometer logs a warning if a gauge is registered twice.
-            registries.stream()
-                    .filter(
-                            it ->
-                                    it.find(CALLS_FAILING).tags(tags).tag(SERVICE, service).gauge()
-                                            == null)
-                    .forEach(gauge::register);
+    /**
+     * All outcomes start at zero, because Prometheus sees no increase in the first sample of a
+     * series.
+     */
+    private Map<Outcome, LongAdder> newCounts(String tag) {
+        Map<Outcome, LongAdder> counts = new EnumMap<>(Outcome.class);
+        Stream.of(Outcome.SUCCESS, Outcome.DECLINED, Outcome.ERROR)
+                .forEach(it -> counts.put(it, new LongAdder()));
+        registries.forEach(it -> bindCalls(it, tag, counts));
+        return counts;
+    }
+
+    private void bindCalls(MeterRegistry registry, String tag, Map<Outcome, LongAdder> counts) {
+        for (var it : counts.entrySet()) {
+            counter("gossip.calls", tag, it.getValue())
+                    .tag("outcome", text(it.getKey()))
+                    .description(
+                            "Attempts to call a service, by outcome: success, declined or error")
+                    .register(registry);
         }
     }
 

@@ -5,7 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.JsonPath;
 
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
 import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -89,6 +94,49 @@ class MetersTest {
                                 .filter(it -> it.startsWith("gossip_retries_total{")))
                 .hasSize(GossipMeters.MAX_UNKNOWN_NAMES + 1)
                 .anyMatch(it -> it.contains("gossip_service=\"shop\""));
+        assertThat(
+                        get(shop, "prometheus")
+                                .lines()
+                                .filter(it -> it.startsWith("gossip_calls_total{")))
+                .hasSize(3 * (GossipMeters.MAX_UNKNOWN_NAMES + 2))
+                .allMatch(it -> it.endsWith(" 0.0"))
+                .anyMatch(it -> it.contains("other services"));
+    }
+
+    /** A gRPC channel adds balancers to the node in this way, and removes them when it is idle. */
+    @Test
+    void theCountOfCallsOutlivesBalancersAndNodes() {
+        ConfigurableApplicationContext shop = applications.start("shop", EXPOSED);
+
+        for (int round = 1; round <= 2; round++) {
+            Balancer<String> balancer = newBalancer();
+            var node = shop.getBean(NodeLifecycle.class).discovery().diagnostics();
+            var added = node.add(new NamedBalancer("stock", balancer));
+            // The meters find a restarted node in the background, and take its balancers in order.
+            String marker = "marker-" + round;
+            node.add(new NamedBalancer(marker, newBalancer()));
+            await().atMost(LIMIT).until(() -> get(shop, "prometheus").contains(marker));
+            long now = System.nanoTime();
+            for (Outcome outcome : Outcome.values()) {
+                balancer.start("10.0.0.1", now).end(outcome, now);
+            }
+            balancer.foundNoInstance(now);
+            added.close();
+            shop.stop();
+            shop.start();
+
+            assertThat(calls(shop, "stock", "success")).isEqualTo(round);
+            assertThat(calls(shop, "stock", "declined")).isEqualTo(round);
+            assertThat(calls(shop, "stock", "error")).isEqualTo(3 * round);
+        }
+    }
+
+    private static Balancer<String> newBalancer() {
+        return new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
+    }
+
+    static double calls(ConfigurableApplicationContext context, String service, String outcome) {
+        return read(context, "gossip_calls_total", service + "\",outcome=\"" + outcome);
     }
 
     /** Returns the value of a metric that has a label with this value. */

@@ -8,7 +8,6 @@ import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.Applications;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;
@@ -69,17 +68,12 @@ class MetricsDocsTest {
                         .withRemote(new Instance.Remote("us", true, true, 0)),
                 ExternalState.ELSEWHERE);
         Applications.call(shop, "shop");
-        var calls =
-                shop.getBean(ApplicationRouting.class).balancer("shop").orElseThrow().balancer();
-        // Half a minute of failures, without the wait.
-        for (int second = 0; second <= 30; second++) {
-            calls.foundNoInstance(System.nanoTime() + Duration.ofSeconds(second).toNanos());
-        }
+
         await().atMost(LIMIT)
                 .untilAsserted(
                         () ->
                                 assertThat(MetersTest.get(shop, "prometheus"))
-                                        .contains("gossip_failover", "gossip_calls_failing"));
+                                        .contains("gossip_failover", "gossip_calls_total"));
         scraped =
                 MetersTest.get(shop, "prometheus")
                         .lines()

@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 import com.jayway.jsonpath.JsonPath;
 
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.balancer.Symptom;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.Applications;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
@@ -27,8 +27,6 @@ import org.springframework.web.client.RestClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.NoSuchElementException;
 
 /** The endpoint, the log, health and the meter show the same problems. */
 @Tag("slow")
@@ -61,9 +59,6 @@ class ProblemsTest {
         register("stock", 1);
         register("stock", 2);
         register("cart", 3);
-        failedHalfAMinuteAgo("stock");
-        failedHalfAMinuteAgo("cart");
-        failedHalfAMinuteAgo("vets");
 
         await().atMost(LIMIT)
                 .until(
@@ -75,9 +70,18 @@ class ProblemsTest {
                             return node.discovery().diagnostics().problems().size() >= 2;
                         });
 
-        assertShown(
-                "Most calls to stock fail. They end with a server error, a timeout or a failed connection.",
-                "Most calls to vets fail. This node knows no instance of it that accepts calls.");
+        assertShown("stock", "vets");
+        assertThat(node.discovery().diagnostics().problems())
+                .allMatch(Problem::affectsCalls)
+                .map(Problem::detail)
+                .satisfiesExactly(
+                        it -> assertThat(it).contains(Symptom.ERROR.text()),
+                        it -> assertThat(it).contains(Symptom.NO_INSTANCE.text()));
+        assertThat(count("stock", "error"))
+                .isPositive()
+                .isEqualTo(count("vets", "error"))
+                .isEqualTo(count("cart", "declined"));
+        assertThat(count("cart", "error")).isZero();
 
         register("vets", 4);
         await().atMost(LIMIT)
@@ -95,11 +99,11 @@ class ProblemsTest {
                                 assertThat(
                                                 output.getOut()
                                                         .lines()
-                                                        .filter(it -> it.contains("Most calls to")))
+                                                        .filter(it -> it.contains("% of the")))
                                         .map(
                                                 it ->
                                                         it.replaceAll(
-                                                                ".*(WARN|INFO).*(Problem( ended)?): Most calls to (\\w+).*",
+                                                                ".*(WARN|INFO).*(Problem( ended)?): .* calls to (\\w+).*",
                                                                 "$1 $2 $4"))
                                         .containsExactlyInAnyOrder(
                                                 "WARN Problem stock",
@@ -109,42 +113,31 @@ class ProblemsTest {
         assertThat(output.getOut()).doesNotContain("has been already registered");
     }
 
-    private void assertShown(String... texts) {
-        List<Map<String, Object>> onPage = JsonPath.read(get("gossip"), "$.problems");
-        assertThat(onPage)
-                .map(it -> it.get("summary") + " " + it.get("detail"))
-                .containsExactly(texts);
+    private void assertShown(String... services) {
+        List<String> onPage = JsonPath.read(get("gossip"), "$.problems[*].summary");
         String health = get("health");
-        assertThat(JsonPath.<List<String>>read(health, "$.components.gossip.details.problems"))
-                .containsExactly(texts);
+        List<String> inHealth = JsonPath.read(health, "$.components.gossip.details.problems");
+        for (List<String> texts : List.of(onPage, inHealth)) {
+            assertThat(texts)
+                    .map(
+                            it ->
+                                    it.replaceAll(
+                                            "^100 % of the (?:latest )?calls to (\\w+) fail.*",
+                                            "$1"))
+                    .containsExactly(services);
+        }
         assertThat(JsonPath.<String>read(health, "$.status")).isEqualTo("UP");
-        assertThat(MetersTest.read(shop, "gossip_problems", "calls_fail")).isEqualTo(texts.length);
-        await().atMost(LIMIT)
-                .ignoreException(NoSuchElementException.class)
-                .until(
-                        () ->
-                                MetersTest.read(
-                                                shop,
-                                                "gossip_calls_failing",
-                                                "gossip_application=\"shop\",gossip_cluster=\""
-                                                        + node.cluster()
-                                                        + "\",gossip_service=\"stock")
-                                        == Math.min(1, texts.length));
+        assertThat(MetersTest.read(shop, "gossip_problems", "calls_fail"))
+                .isEqualTo(services.length);
+    }
+
+    private double count(String service, String outcome) {
+        return MetersTest.calls(shop, service, outcome);
     }
 
     private void register(String service, int port) {
         node.discovery().register(Instance.of(service, "id-" + port, "127.0.0.1", port));
         await().atMost(LIMIT).until(() -> !node.discovery().select(service).entries().isEmpty());
-    }
-
-    /** Saves the wait until calls have failed for long enough to be a problem. */
-    private void failedHalfAMinuteAgo(String service) {
-        balancer.choose(service);
-        shop.getBean(ApplicationRouting.class)
-                .balancer(service)
-                .orElseThrow()
-                .balancer()
-                .foundNoInstance(System.nanoTime() - Duration.ofSeconds(30).toNanos());
     }
 
     private void call(String service, HttpStatus status) throws IOException {
