@@ -3,15 +3,16 @@ package io.gossipdiscovery.internal.balancer;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The calls of the last 15 minutes in time buckets. Times are ages in seconds, because the clocks
  * of the nodes differ. Immutable.
  *
  * @param buckets the newest first. Those without calls are left out
+ * @param lastErrors the errors that no answer has followed. A circuit breaker stops the calls after
+ *     a few of them, and the earlier calls in their bucket would hide them
  */
-public record CallSeries(List<Bucket> buckets) {
+public record CallSeries(List<Bucket> buckets, long lastErrors) {
 
     /** The age at which calls are forgotten. */
     public static final int SECONDS = 15 * 60;
@@ -37,9 +38,10 @@ public record CallSeries(List<Bucket> buckets) {
     }
 
     /** Adds up series that have the same phase. */
-    public static CallSeries sum(Stream<CallSeries> all) {
+    public static CallSeries sum(List<CallSeries> all) {
         Map<Integer, Bucket> byAge = new TreeMap<>();
-        all.flatMap(it -> it.buckets.stream())
+        all.stream()
+                .flatMap(it -> it.buckets.stream())
                 .forEach(
                         it ->
                                 byAge.merge(
@@ -50,7 +52,8 @@ public record CallSeries(List<Bucket> buckets) {
                                                         a.fromAge,
                                                         a.toAge,
                                                         a.counts.plus(b.counts))));
-        return new CallSeries(List.copyOf(byAge.values()));
+        return new CallSeries(
+                List.copyOf(byAge.values()), all.stream().mapToLong(CallSeries::lastErrors).sum());
     }
 
     /** Adds up the buckets that begin at {@code fromAge} or later, and before {@code toAge}. */

@@ -27,6 +27,7 @@ public final class CallWindow {
     /** The newest first. Seconds without calls are left out. */
     private final Deque<Second> seconds = new ArrayDeque<>();
 
+    private long lastErrors;
     private volatile @Nullable Long usedNanos;
     private volatile Symptom latestError = Symptom.ERROR;
     private volatile Consumer<Outcome> counter = any -> {};
@@ -93,6 +94,7 @@ public final class CallWindow {
     synchronized void addAnswer(boolean isDeclined, long nowNanos) {
         Second end = current(nowNanos);
         end.calls++;
+        lastErrors = 0;
         end.declined += isDeclined ? 1 : 0;
         counter.accept(isDeclined ? Outcome.DECLINED : Outcome.SUCCESS);
     }
@@ -101,6 +103,7 @@ public final class CallWindow {
         Second end = current(nowNanos);
         end.calls++;
         end.errors++;
+        lastErrors++;
         latestError = symptom;
         counter.accept(Outcome.ERROR);
     }
@@ -147,7 +150,7 @@ public final class CallWindow {
                 from = to;
             }
         }
-        return new CallSeries(List.copyOf(buckets));
+        return new CallSeries(List.copyOf(buckets), lastErrors);
     }
 
     /** Returns how the latest failed call has ended. */

@@ -28,10 +28,10 @@ public record CallReport(String application, List<Callee> services, boolean isTr
     /** The maximum number of faulty instances of all services together. */
     public static final int MAX_FAULTS = 32;
 
-    /** A report with more buckets for a service, or with a greater time, is invalid. */
+    /** A report with more buckets for a service, or with a greater number, is invalid. */
     private static final int MAX_BUCKETS = 64;
 
-    private static final long MAX_TIME = 1L << 44;
+    private static final long MAX_NUMBER = 1L << 44;
 
     public static final CallReport EMPTY = new CallReport("", List.of(), false);
 
@@ -75,7 +75,7 @@ public record CallReport(String application, List<Callee> services, boolean isTr
         Callee plus(Callee other) {
             return new Callee(
                     service,
-                    CallSeries.sum(Stream.of(series, other.series)),
+                    CallSeries.sum(List.of(series, other.series)),
                     Math.min(idleMillis, other.idleMillis),
                     hasRecentErrors() ? latestError : other.latestError,
                     detour.isEmpty() ? other.detour : detour,
@@ -88,7 +88,7 @@ public record CallReport(String application, List<Callee> services, boolean isTr
     public record Fault(String host, int port, InstanceFault kind) {}
 
     CallReport readOrWrite(Codec codec) {
-        Callee any = new Callee("", new CallSeries(List.of()), 0, Symptom.ERROR);
+        Callee any = new Callee("", new CallSeries(List.of(), 0), 0, Symptom.ERROR);
         CallReport report =
                 new CallReport(
                         text(codec, application),
@@ -109,8 +109,8 @@ public record CallReport(String application, List<Callee> services, boolean isTr
         Codec.check(!service.isEmpty() && buckets.size() <= MAX_BUCKETS, DropReason.MALFORMED);
         return new Callee(
                 service,
-                new CallSeries(buckets),
-                upTo(codec, it.idleMillis, MAX_TIME),
+                new CallSeries(buckets, upTo(codec, it.series.lastErrors(), MAX_NUMBER)),
+                upTo(codec, it.idleMillis, MAX_NUMBER),
                 codec.constant(it.latestError, Symptom.ERROR),
                 text(codec, it.detour),
                 codec.groups(
@@ -139,7 +139,7 @@ public record CallReport(String application, List<Callee> services, boolean isTr
                         upTo(codec, it.declined(), calls),
                         timed,
                         upTo(codec, it.waiting(), timed),
-                        upTo(codec, it.micros(), MAX_TIME),
+                        upTo(codec, it.micros(), MAX_NUMBER),
                         upTo(codec, it.over1s(), timed),
                         upTo(codec, it.over4s(), timed),
                         upTo(codec, it.over16s(), timed)));

@@ -16,7 +16,7 @@ record Change(Share now, Share before, int age) {
     static final double LARGE = 0.3;
 
     /** A shorter level is a glitch, such as the calls that were running on a killed instance. */
-    private static final int MIN_SECONDS = 3;
+    static final int MIN_SECONDS = 3;
 
     /**
      * Finds the latest change in a series, whose newest bucket comes first.

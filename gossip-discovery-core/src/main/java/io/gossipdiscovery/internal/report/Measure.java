@@ -6,6 +6,7 @@ import io.gossipdiscovery.internal.balancer.CallSeries.Bucket;
 import io.gossipdiscovery.model.ProblemKind;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A way in which calls can be bad. The more serious ones come first. */
 enum Measure {
@@ -30,11 +31,33 @@ enum Measure {
      * a recovery.
      */
     List<Share> sharesOf(CallSeries series) {
-        return series.buckets().stream()
-                .filter(it -> seconds == 0 || it.fromAge() > seconds)
-                .map(this::shareOf)
-                .filter(it -> it.calls() > 0)
-                .toList();
+        List<Share> shares =
+                series.buckets().stream()
+                        .filter(it -> seconds == 0 || it.fromAge() > seconds)
+                        .map(this::shareOf)
+                        .filter(it -> it.calls() > 0)
+                        .toList();
+        return this == ERRORS && !shares.isEmpty() && shares.get(0).fromAge() >= Change.MIN_SECONDS
+                ? withLastErrorsApart(shares, series.lastErrors())
+                : shares;
+    }
+
+    /** If the calls have stopped, the errors with which they ended become a bucket of their own. */
+    private static List<Share> withLastErrorsApart(List<Share> shares, long lastErrors) {
+        Share newest = shares.get(0);
+        long last = Math.min(lastErrors, newest.bad());
+        if (last == 0) {
+            return shares;
+        }
+        Stream<Share> parts =
+                Stream.of(
+                        new Share(last, last, newest.fromAge(), newest.toAge()),
+                        new Share(
+                                newest.bad() - last,
+                                newest.calls() - last,
+                                newest.toAge(),
+                                newest.toAge()));
+        return Stream.concat(parts.filter(it -> it.calls() > 0), shares.stream().skip(1)).toList();
     }
 
     private Share shareOf(Bucket bucket) {

@@ -27,6 +27,6 @@ record MemberCalls(Member member, String application, Callee callee) {
     }
 
     static CallSeries sum(List<MemberCalls> all) {
-        return CallSeries.sum(all.stream().map(it -> it.callee.series()));
+        return CallSeries.sum(all.stream().map(it -> it.callee.series()).toList());
     }
 }

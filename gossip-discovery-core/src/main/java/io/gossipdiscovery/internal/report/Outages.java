@@ -174,7 +174,7 @@ final class Outages {
                                 .thenComparing(outage.chain::indexOf))
                 .ifPresent(it -> detail.add("Further up, " + it.summary()));
         Change change = first.finding().change();
-        boolean isDated = change.before().fromAge() - change.age() <= CallSeries.MINUTE;
+        boolean isDated = change.before().fromAge() - change.age() <= CallSeries.STEP_SECONDS;
         return new Problem(
                 first.isOfCaller() ? ProblemKind.CALLER_FAILS : first.kind(),
                 subject,

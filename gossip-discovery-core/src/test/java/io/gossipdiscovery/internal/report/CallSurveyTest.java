@@ -158,7 +158,7 @@ class CallSurveyTest {
                         0);
         return new Callee(
                 service,
-                new CallSeries(List.of(new Bucket(5, 10, counts))),
+                new CallSeries(List.of(new Bucket(5, 10, counts)), 0),
                 1000L * idleSeconds,
                 Symptom.ERROR);
     }

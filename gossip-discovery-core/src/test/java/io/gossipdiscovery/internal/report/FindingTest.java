@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -140,6 +141,23 @@ class FindingTest {
         for (int i = 0; i < 150; i++) {
             pass(1);
             assertThat(findings()).as("after %d s", i).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 20, 1000})
+    void aCircuitBreakerThatOpensAfterFiveErrorsDoesNotHideThem(int perSecond) {
+        start(1, perSecond);
+        pass(59);
+        Balancer<String> pod = pods.values().iterator().next();
+        IntStream.range(0, 5).forEach(any -> pod.start("a", now).end(Outcome.ERROR, now));
+        running.clear();
+        rate = 1e-6;
+        pass(3);
+
+        for (int i = 0; i < 110; i++) {
+            pass(1);
+            assertThat(findings()).as("after %d s", i).anyMatch(Finding::isSevere);
         }
     }
 

@@ -108,9 +108,8 @@ class ReadOnlyRequestTest {
                         new CallSeries(
                                 List.of(
                                         new Bucket(
-                                                10,
-                                                15,
-                                                new CallCounts(9, 5, 4, 8, 7, 6, 3, 2, 1)))),
+                                                10, 15, new CallCounts(9, 5, 4, 8, 7, 6, 3, 2, 1))),
+                                2),
                         6,
                         Symptom.TIMEOUT,
                         "w",
@@ -125,7 +124,7 @@ class ReadOnlyRequestTest {
                                 + group(
                                         "017301"
                                                 + group("0a05090805040706030201" + more)
-                                                + "0601"
+                                                + "020601"
                                                 + "0177"
                                                 + "01"
                                                 + group("0168005002" + more)
