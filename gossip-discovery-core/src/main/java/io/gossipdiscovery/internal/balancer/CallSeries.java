@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.balancer;
 
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 
 /**
@@ -9,8 +8,8 @@ import java.util.TreeMap;
  * of the nodes differ. Immutable.
  *
  * @param buckets the newest first. Those without calls are left out
- * @param lastErrors the errors that no answer has followed. A circuit breaker stops the calls after
- *     a few of them, and the earlier calls in their bucket would hide them
+ * @param lastErrors the consecutive errors with which the calls end. A circuit breaker stops the
+ *     calls after a few of them, and the earlier calls in their bucket would hide them
  */
 public record CallSeries(List<Bucket> buckets, long lastErrors) {
 
@@ -29,8 +28,8 @@ public record CallSeries(List<Bucket> buckets, long lastErrors) {
     /**
      * Returns whether a bucket begins at an age. Buckets get longer with their age.
      *
-     * @param phase an age at which a step begins. If it grows with the time, the buckets stay in
-     *     place from one series to the next
+     * @param phase an age at which a step begins. The asking node passes the time since its latest
+     *     half minute, so that the buckets stay in place from one request to the next
      */
     static boolean isBoundary(int age, int phase) {
         int length = age < 10 ? 1 : age < 90 ? 5 : STEP_SECONDS;
@@ -39,7 +38,7 @@ public record CallSeries(List<Bucket> buckets, long lastErrors) {
 
     /** Adds up series that have the same phase. */
     public static CallSeries sum(List<CallSeries> all) {
-        Map<Integer, Bucket> byAge = new TreeMap<>();
+        TreeMap<Integer, Bucket> byAge = new TreeMap<>();
         all.stream()
                 .flatMap(it -> it.buckets.stream())
                 .forEach(
@@ -52,8 +51,16 @@ public record CallSeries(List<Bucket> buckets, long lastErrors) {
                                                         a.fromAge,
                                                         a.toAge,
                                                         a.counts.plus(b.counts))));
-        return new CallSeries(
-                List.copyOf(byAge.values()), all.stream().mapToLong(CallSeries::lastErrors).sum());
+        // The last errors of a caller that has stopped earlier are not in the newest bucket.
+        long lastErrors =
+                all.stream()
+                        .filter(
+                                it ->
+                                        !it.buckets.isEmpty()
+                                                && it.buckets.get(0).fromAge == byAge.firstKey())
+                        .mapToLong(CallSeries::lastErrors)
+                        .sum();
+        return new CallSeries(List.copyOf(byAge.values()), lastErrors);
     }
 
     /** Adds up the buckets that begin at {@code fromAge} or later, and before {@code toAge}. */

@@ -7,12 +7,12 @@ import io.gossipdiscovery.internal.balancer.CallSeries;
 import io.gossipdiscovery.internal.balancer.Symptom;
 import io.gossipdiscovery.model.ProblemKind;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * A {@link Finding} about the calls to one service, and whose calls these are.
@@ -29,32 +29,32 @@ record BadCalls(
      * judged as well.
      */
     static Optional<BadCalls> among(List<MemberCalls> all, Measure measure) {
-        if (all.stream()
-                .allMatch(
-                        it ->
-                                measure.badOf(it.callee().series().between(0, CallSeries.SECONDS))
-                                        == 0)) {
+        if (all.stream().noneMatch(it -> it.hasBadCalls(measure, CallSeries.SECONDS))) {
             return Optional.empty();
         }
-        List<MemberCalls> suspects = new ArrayList<>();
-        for (List<MemberCalls> ofApplication :
-                byName(all.stream(), MemberCalls::application).values()) {
-            List<MemberCalls> single =
-                    ofApplication.stream()
-                            .filter(
-                                    it ->
-                                            measure == Measure.ERRORS
-                                                    && Finding.in(it.callee().series(), measure)
-                                                            .filter(Finding::isSevere)
-                                                            .isPresent())
-                            .toList();
-            boolean isWhole =
-                    standingOut(single, ofApplication, measure).isEmpty()
-                            && judge(ofApplication, measure).isPresent();
-            suspects.addAll(isWhole ? ofApplication : single);
-        }
+        List<MemberCalls> suspects =
+                byName(all.stream(), MemberCalls::application).values().stream()
+                        .flatMap(it -> suspectsIn(it, measure).stream())
+                        .toList();
         return standingOut(suspects, all, measure)
                 .or(() -> judge(all, measure).map(it -> of(it, all, List.of())));
+    }
+
+    /**
+     * Returns all members of an application if their sum has a finding, unless that is due to
+     * single members most of whose calls fail.
+     */
+    private static List<MemberCalls> suspectsIn(List<MemberCalls> application, Measure measure) {
+        Predicate<MemberCalls> mostlyFails =
+                it -> judge(List.of(it), measure).filter(Finding::isSevere).isPresent();
+        List<MemberCalls> single =
+                measure == Measure.ERRORS
+                        ? application.stream().filter(mostlyFails).toList()
+                        : List.of();
+        boolean isWhole =
+                standingOut(single, application, measure).isEmpty()
+                        && judge(application, measure).isPresent();
+        return isWhole ? application : single;
     }
 
     private static Optional<Finding> judge(List<MemberCalls> some, Measure measure) {
@@ -81,23 +81,11 @@ record BadCalls(
 
     private static BadCalls of(
             Finding finding, List<MemberCalls> judged, List<MemberCalls> others) {
+        int age = Math.max(finding.change().now().toAge(), finding.change().before().fromAge());
         return new BadCalls(
                 judged.get(0).service(),
                 finding,
-                judged.stream()
-                        .filter(
-                                it ->
-                                        finding.measure()
-                                                        .badOf(
-                                                                it.callee()
-                                                                        .series()
-                                                                        .between(
-                                                                                0,
-                                                                                finding.change()
-                                                                                        .before()
-                                                                                        .fromAge()))
-                                                > 0)
-                        .toList(),
+                judged.stream().filter(it -> it.hasBadCalls(finding.measure(), age)).toList(),
                 others.stream().filter(it -> during(finding, List.of(it)).calls() > 0).toList());
     }
 

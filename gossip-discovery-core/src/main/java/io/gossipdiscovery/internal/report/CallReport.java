@@ -109,8 +109,8 @@ public record CallReport(String application, List<Callee> services, boolean isTr
         Codec.check(!service.isEmpty() && buckets.size() <= MAX_BUCKETS, DropReason.MALFORMED);
         return new Callee(
                 service,
-                new CallSeries(buckets, upTo(codec, it.series.lastErrors(), MAX_NUMBER)),
-                upTo(codec, it.idleMillis, MAX_NUMBER),
+                new CallSeries(buckets, codec.varint(it.series.lastErrors(), MAX_NUMBER)),
+                codec.varint(it.idleMillis, MAX_NUMBER),
                 codec.constant(it.latestError, Symptom.ERROR),
                 text(codec, it.detour),
                 codec.groups(
@@ -125,30 +125,25 @@ public record CallReport(String application, List<Callee> services, boolean isTr
     }
 
     private static Bucket bucket(Codec codec, Bucket bucket) {
-        int from = (int) upTo(codec, bucket.fromAge(), CallSeries.SECONDS);
-        int length = (int) upTo(codec, bucket.toAge() - from, CallSeries.STEP_SECONDS);
+        int from = (int) codec.varint(bucket.fromAge(), CallSeries.SECONDS);
+        int length = (int) codec.varint(bucket.toAge() - from, CallSeries.STEP_SECONDS);
+        Codec.check(length > 0, DropReason.MALFORMED);
         CallCounts it = bucket.counts();
-        long calls = upTo(codec, it.calls(), Integer.MAX_VALUE);
-        long timed = upTo(codec, it.timed(), Integer.MAX_VALUE);
+        long calls = codec.varint(it.calls(), Integer.MAX_VALUE);
+        long timed = codec.varint(it.timed(), Integer.MAX_VALUE);
         return new Bucket(
                 from,
                 from + length,
                 new CallCounts(
                         calls,
-                        upTo(codec, it.errors(), calls),
-                        upTo(codec, it.declined(), calls),
+                        codec.varint(it.errors(), calls),
+                        codec.varint(it.declined(), calls),
                         timed,
-                        upTo(codec, it.waiting(), timed),
-                        upTo(codec, it.micros(), MAX_NUMBER),
-                        upTo(codec, it.over1s(), timed),
-                        upTo(codec, it.over4s(), timed),
-                        upTo(codec, it.over16s(), timed)));
-    }
-
-    private static long upTo(Codec codec, long value, long maximum) {
-        long copy = codec.varint(value);
-        Codec.check(copy <= maximum, DropReason.MALFORMED);
-        return copy;
+                        codec.varint(it.waiting(), timed),
+                        codec.varint(it.micros(), MAX_NUMBER),
+                        codec.varint(it.over1s(), timed),
+                        codec.varint(it.over4s(), timed),
+                        codec.varint(it.over16s(), timed)));
     }
 
     private static String text(Codec codec, String value) {

@@ -138,6 +138,7 @@ public final class CallSurvey {
      * that times and charts stay in place.
      */
     public ReadOnlyRequest.Calls request() {
+        // The current second has begun, so it counts too.
         return new ReadOnlyRequest.Calls(
                 Math.floorMod(now.getEpochSecond(), CallSeries.STEP_SECONDS) + 1);
     }

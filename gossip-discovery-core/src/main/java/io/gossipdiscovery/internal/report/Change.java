@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The latest significant change in a share of bad calls.
+ * The latest large rise in a share of bad calls. A <em>level</em> is a period within which the
+ * share does not change significantly.
  *
  * @param now the present level
  * @param before the level before the change, which has no calls if the series shows no change
@@ -21,8 +22,9 @@ record Change(Share now, Share before, int age) {
     /**
      * Finds the latest change in a series, whose newest bucket comes first.
      *
-     * <p>The share varies during an outage, for example as circuit breakers open and close. So it
-     * has changed when it was last far below its present level: by half, or by {@link #LARGE}.
+     * <p>The share varies during an outage, for example as circuit breakers open and close. The
+     * rise is therefore dated to the end of the latest level that is far below the present one: by
+     * half, or by {@link #LARGE}.
      */
     static Change in(List<Share> series) {
         Share now = Share.NONE;

@@ -58,25 +58,30 @@ record Finding(Measure measure, Change change, CallSeries series) {
         return change.isSeen()
                 && change.now().value() >= earlier.value() + Change.LARGE
                 && areGoodCallsMissing()
-                && !wasNearTheLimit();
+                && !isHardlySlower();
     }
 
     /**
-     * A batch of long calls adds bad calls to the good ones, whereas a fault takes good ones away.
+     * Returns whether clearly fewer good calls are made than before. That tells a fault from a
+     * batch of long or declined calls, which comes on top of the good ones.
      */
     private boolean areGoodCallsMissing() {
         Share before = change.before();
         Share now = change.now();
         double usualRate = (double) before.good() / (before.toAge() - before.fromAge());
+        // The calls of the latest seconds are too young to be judged.
         double expected = usualRate * (now.toAge() - measure.seconds - 1);
+        // If none of n expected calls comes, the log-likelihood ratio is n.
         return expected - now.good() > Math.max(Share.SIGNIFICANT, Change.LARGE * expected);
     }
 
     /**
      * Calls that took 0.9 s and now take 1.1 s have all passed a limit, but have hardly changed.
      */
-    private boolean wasNearTheLimit() {
-        return measure.seconds > 0 && 2 * meanMillis(change.before()) > 1000L * measure.seconds;
+    private boolean isHardlySlower() {
+        long before = meanMillis(change.before());
+        return measure.seconds > 0
+                && 2 * before > Math.max(1000L * measure.seconds, meanMillis(change.now()));
     }
 
     private long meanMillis(Share period) {

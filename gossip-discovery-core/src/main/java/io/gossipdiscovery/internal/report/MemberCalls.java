@@ -26,6 +26,10 @@ record MemberCalls(Member member, String application, Callee callee) {
         return ServiceLane.parse(service()).isPresent();
     }
 
+    boolean hasBadCalls(Measure measure, int maxAge) {
+        return measure.badOf(callee.series().between(0, maxAge)) > 0;
+    }
+
     static CallSeries sum(List<MemberCalls> all) {
         return CallSeries.sum(all.stream().map(it -> it.callee.series()).toList());
     }

@@ -166,6 +166,7 @@ final class Outages {
         BadCalls first = own.get(0);
         List<String> detail = new ArrayList<>(List.of(first.detail()));
         own.stream().skip(1).limit(1).forEach(it -> detail.add(it.summary()));
+        // Of the effects, the worst and outermost one is closest to what users see.
         outage.chain.stream()
                 .filter(it -> !own.contains(it))
                 .max(
@@ -174,6 +175,7 @@ final class Outages {
                                 .thenComparing(outage.chain::indexOf))
                 .ifPresent(it -> detail.add("Further up, " + it.summary()));
         Change change = first.finding().change();
+        // A fault that began during a long pause in the calls has no known time.
         boolean isDated = change.before().fromAge() - change.age() <= CallSeries.STEP_SECONDS;
         return new Problem(
                 first.isOfCaller() ? ProblemKind.CALLER_FAILS : first.kind(),

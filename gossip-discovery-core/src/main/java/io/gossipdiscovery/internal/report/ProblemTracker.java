@@ -37,8 +37,12 @@ public final class ProblemTracker {
 
     private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** How often the calls are judged, which reads the whole window of each service. */
+    private static final long JUDGING_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private final List<NamedBalancer> balancers;
     private final Map<Key, Tracked> tracked = new HashMap<>();
+    private List<Problem> ofCalls = List.of();
     private long updatedNanos;
     private CatalogSnapshot seen = CatalogSnapshot.empty();
 
@@ -90,6 +94,9 @@ public final class ProblemTracker {
                     .forEach(lastResorts::add);
             seen = catalog;
         }
+        if (nowNanos / JUDGING_NANOS != updatedNanos / JUDGING_NANOS) {
+            ofCalls = balancers.stream().flatMap(it -> judge(it, nowNanos).stream()).toList();
+        }
         long elapsedNanos = nowNanos - updatedNanos;
         updatedNanos = nowNanos;
         Map<Key, Problem> found = new HashMap<>();
@@ -122,11 +129,10 @@ public final class ProblemTracker {
     }
 
     private List<Problem> find(Catalog catalog, Collection<Member> members, long nowNanos) {
-        List<Problem> found = new ArrayList<>();
+        List<Problem> found = new ArrayList<>(ofCalls);
         Set<String> active = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         Set<String> fallenBack = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         for (NamedBalancer it : balancers) {
-            found.addAll(judge(it, nowNanos));
             if (it.balancer().window().isInUse(nowNanos)) {
                 active.add(it.service());
                 // A detour around healthy instances follows errors, which are judged above.

@@ -12,10 +12,11 @@ record Share(long bad, long calls, int fromAge, int toAge) {
 
     /**
      * The log-likelihood ratio above which a difference is no longer put down to chance. Three
-     * failures in a row reach it, and a circuit breaker may allow no more.
+     * failures in a row reach it against a share of 2 %, and a circuit breaker may allow no more.
      */
     static final double SIGNIFICANT = 10;
 
+    /** Has no calls, and has ended infinitely long ago. */
     static final Share NONE = new Share(0, 0, Integer.MAX_VALUE, 0);
 
     static Share sum(List<Share> all) {

@@ -76,6 +76,7 @@ class FindingTest {
     @CsvSource({
         "0.1, 2, true",
         "0.5, 5, true",
+        "0.6, 3, true",
         "0.9, 9, true",
         "3, 30, true",
         "0.8, 1.3, false",

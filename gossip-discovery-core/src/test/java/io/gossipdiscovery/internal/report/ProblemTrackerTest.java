@@ -207,7 +207,7 @@ class ProblemTrackerTest {
         run(1);
         call(600, 100, () -> Outcome.ERROR);
 
-        call(17, 100, () -> Outcome.SUCCESS);
+        call(20, 100, () -> Outcome.SUCCESS);
 
         assertThat(problems).isEmpty();
         assertThat(changes).isEqualTo(2);
@@ -231,13 +231,13 @@ class ProblemTrackerTest {
         call(60, 10, () -> Outcome.ERROR);
 
         watch.close();
-        call(10, 10, () -> Outcome.ERROR);
+        call(15, 10, () -> Outcome.ERROR);
 
         assertThat(changes).isEqualTo(2);
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {15, 60, 110})
+    @ValueSource(ints = {20, 60, 110})
     void rareCallsAreOneProblemFromTheThirdFailureUntilCallsSucceed(int pauseSeconds) {
         run(1);
         for (int i = 1; i <= 8; i++) {

@@ -382,7 +382,7 @@ public final class History implements MemberListener {
 
     /** Records a problem that makes calls fail. */
     public synchronized void callsFail(Problem problem) {
-        if (isNews(failing, problem.subject())) {
+        if (isNews(failing, problem.subject() + " " + problem.affectsCalls())) {
             // An outage that lasts is recorded again, because its first entry leaves the last hour.
             Instant since = problem.since();
             Instant at =

@@ -166,7 +166,7 @@ public final class Codec {
         out.put((byte) rest);
     }
 
-    private long varint(long value, long maximum) {
+    public long varint(long value, long maximum) {
         long copy = varint(value);
         check(copy <= maximum, DropReason.MALFORMED);
         return copy;
