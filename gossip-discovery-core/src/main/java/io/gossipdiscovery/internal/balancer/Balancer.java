@@ -42,8 +42,8 @@ public final class Balancer<T> {
     public static final Duration DEFAULT_EJECTION_TIME = Duration.ofMinutes(5);
 
     /**
-     * The rank of the platform's name for the service. That address may lead to any of the
-     * instances, so it is nobody's sibling.
+     * The rank of the fallback address. It may lead to any of the instances, so outlier detection
+     * does not compare it with them.
      */
     public static final int FALLBACK_RANK = Integer.MAX_VALUE;
 
