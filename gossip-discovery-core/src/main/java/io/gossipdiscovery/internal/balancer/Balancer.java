@@ -102,6 +102,14 @@ public final class Balancer<T> {
     }
 
     /**
+     * Returns an equal list from which a pick is cheap, if the routing rules have made it before.
+     * This method does not wait for a concurrent pick.
+     */
+    public List<T> intern(List<T> left) {
+        return instances.intern(left);
+    }
+
+    /**
      * Picks one of the instances that the application's routing rules have left of an {@link
      * #offer}. An instance that is listed twice gets twice as many calls, and one that was not
      * passed to {@link #update} counts as healthy.

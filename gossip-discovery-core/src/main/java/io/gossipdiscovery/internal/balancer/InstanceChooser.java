@@ -23,13 +23,14 @@ record InstanceChooser(DoubleSupplier random, boolean isAdaptive) {
     /** A difference in {@linkplain OutlierDetector#suspicion suspicion} up to this is noise. */
     private static final double TOLERATED_SUSPICION = 1;
 
-    <T> Member<T> choose(List<Member<T>> members, Collection<Target> tried, long nowNanos) {
+    <T> Member<T> choose(PriorityLevel<T> level, Collection<Target> tried, long nowNanos) {
+        List<Member<T>> members = level.members;
         // As in Spring's round robin, a list with a single instance does not advance the counter.
         if (members.size() == 1) {
             return members.get(0);
         }
         int position = nextRoundRobin(members, tried);
-        return isAdaptive ? redirect(members, position, tried, nowNanos) : members.get(position);
+        return isAdaptive ? redirect(level, position, tried, nowNanos) : members.get(position);
     }
 
     /** Returns the position of the next instance that was not tried, unless all were. */
@@ -46,7 +47,8 @@ record InstanceChooser(DoubleSupplier random, boolean isAdaptive) {
 
     /** Returns a better sibling that has spare capacity, or else the instance at the position. */
     private <T> Member<T> redirect(
-            List<Member<T>> members, int position, Collection<Target> tried, long nowNanos) {
+            PriorityLevel<T> level, int position, Collection<Target> tried, long nowNanos) {
+        List<Member<T>> members = level.members;
         TrackedInstance own = members.get(position).record();
         double suspicion = own.detector.suspicion(nowNanos);
         boolean hasBacklog = own.limiter.hasBacklog(nowNanos);
@@ -63,13 +65,20 @@ record InstanceChooser(DoubleSupplier random, boolean isAdaptive) {
             Member<T> sibling = members.get((position + 1 + offset) % members.size());
             TrackedInstance other = sibling.record();
             double difference = suspicion - other.detector.suspicion(nowNanos);
+            double weightRatio = level.weightOf(other) / level.weightOf(own);
+            // Between unequal weights, noise would distort the share of the lighter instance, so
+            // more evidence is needed.
+            boolean isBetter = difference > margin + Math.abs(Math.log(weightRatio));
+            // A lighter sibling has fewer running calls anyway.
             boolean isLessBusy =
                     hasBacklog
+                            && weightRatio >= 1
                             && difference >= -TOLERATED_SUSPICION
                             && other.limiter.running(nowNanos) < own.limiter.running(nowNanos);
-            if ((difference > margin || isLessBusy)
+            if ((isBetter || isLessBusy)
                     && other.limiter.canTakeOver(nowNanos)
                     && !tried.contains(other.target)) {
+                own.detector.passedOver();
                 return sibling;
             }
         }

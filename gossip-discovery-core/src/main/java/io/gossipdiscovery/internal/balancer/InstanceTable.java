@@ -17,9 +17,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Keeps a {@link TrackedInstance} for each instance of a service, and groups the instances that are
@@ -34,6 +36,9 @@ final class InstanceTable<T> {
      * candidates. At the limit, all such records are discarded.
      */
     private static final int MAX_UNLISTED = 4096;
+
+    /** The number of filtered lists whose levels are kept. Beyond it, the oldest is dropped. */
+    private static final int MAX_FILTERED = 8;
 
     final EjectionTracker ejections;
 
@@ -59,6 +64,12 @@ final class InstanceTable<T> {
     /** A cache, which must be cleared whenever the candidates or the ejections change. */
     private final Map<CandidateSubset, Offered<T>> offers = new EnumMap<>(CandidateSubset.class);
 
+    /**
+     * The same for the latest lists that the routing rules have made. With weights, these have
+     * thousands of entries.
+     */
+    private final List<Offered<T>> filtered = new CopyOnWriteArrayList<>();
+
     private @Nullable Long standbyCallNanos;
 
     /** A cached offer. Its levels are reused if the routing rules leave the list unchanged. */
@@ -67,7 +78,13 @@ final class InstanceTable<T> {
     InstanceTable(Function<T, Target> targetOf, DoubleSupplier random, Duration ejectionTime) {
         this.targetOf = targetOf;
         this.random = random;
-        ejections = new EjectionTracker(TimeUnit.NANOSECONDS.convert(ejectionTime), offers::clear);
+        ejections =
+                new EjectionTracker(TimeUnit.NANOSECONDS.convert(ejectionTime), this::clearCaches);
+    }
+
+    private void clearCaches() {
+        offers.clear();
+        filtered.clear();
     }
 
     Collection<TrackedInstance> records() {
@@ -79,7 +96,7 @@ final class InstanceTable<T> {
         records.clear();
         members.clear();
         membersByInstance.clear();
-        offers.clear();
+        clearCaches();
         for (Candidate<T> candidate : latest) {
             Target target = targetOf.apply(candidate.instance());
             TrackedInstance record =
@@ -201,8 +218,33 @@ final class InstanceTable<T> {
                 return offered.levels;
             }
         }
+        for (Offered<T> known : filtered) {
+            if (known.instances == left) {
+                return known.levels;
+            }
+        }
         List<Member<T>> all = left.stream().map(it -> memberOf(it, nowNanos)).toList();
-        return PriorityLevel.of(withoutEjected(all));
+        if (filtered.size() == MAX_FILTERED) {
+            filtered.remove(0);
+        }
+        List<PriorityLevel<T>> levels = PriorityLevel.of(withoutEjected(all));
+        filtered.add(new Offered<>(List.copyOf(left), levels));
+        return levels;
+    }
+
+    /**
+     * Returns a list with the same objects whose levels are known, or else the given list. Any
+     * thread may call this.
+     */
+    List<T> intern(List<T> left) {
+        for (Offered<T> known : filtered) {
+            if (known.instances.size() == left.size()
+                    && IntStream.range(0, left.size())
+                            .allMatch(i -> known.instances.get(i) == left.get(i))) {
+                return known.instances;
+            }
+        }
+        return left;
     }
 
     private List<Member<T>> withoutEjected(List<Member<T>> all) {

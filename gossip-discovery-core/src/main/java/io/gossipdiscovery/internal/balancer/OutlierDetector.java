@@ -79,6 +79,16 @@ final class OutlierDetector {
      */
     private static final double MIN_RECENT_CALLS = 1e-6;
 
+    /** This many failures in a row, across all siblings, are an outage of the service. */
+    private static final int OUTAGE_FAULTS = 7;
+
+    /**
+     * The suspicion also falls by one for this many calls that have gone to a sibling instead. At
+     * high rates, a healthy instance often has a few bad calls in a row, and would otherwise lose
+     * much of its share.
+     */
+    private static final double FADE_CALLS = 100;
+
     private final SiblingBaseline group;
     private final DecayingCounter recentCalls = new DecayingCounter();
     private final DecayingCounter recentBadCalls = new DecayingCounter();
@@ -99,6 +109,10 @@ final class OutlierDetector {
 
     double suspicion(long nowNanos) {
         return Math.max(0, suspicion - Math.max(0, nowNanos - suspicionNanos) / FADE_NANOS);
+    }
+
+    void passedOver() {
+        suspicion -= 1 / FADE_CALLS;
     }
 
     boolean isOutlier() {
@@ -150,11 +164,15 @@ final class OutlierDetector {
     }
 
     private void count(boolean isSuccess, boolean isBad, long nowNanos) {
-        addToGroup(-1);
-        calls += 1 - calls / MEMORY;
-        badCalls += (isBad ? 1 : 0) - badCalls / MEMORY;
-        failedCalls += (isSuccess ? 0 : 1) - failedCalls / MEMORY;
-        addToGroup(1);
+        // An outage of all instances says nothing about their usual failures, and would hide one
+        // that stays broken.
+        if (isSuccess || group.faultsInARow < OUTAGE_FAULTS) {
+            addToGroup(-1);
+            calls += 1 - calls / MEMORY;
+            badCalls += (isBad ? 1 : 0) - badCalls / MEMORY;
+            failedCalls += (isSuccess ? 0 : 1) - failedCalls / MEMORY;
+            addToGroup(1);
+        }
         recentCalls.increment(nowNanos);
         group.recentCalls.increment(nowNanos);
         if (isBad) {

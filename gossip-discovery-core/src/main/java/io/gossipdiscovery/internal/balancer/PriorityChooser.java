@@ -91,7 +91,7 @@ final class PriorityChooser {
     private <T> Member<T> chooseIn(
             PriorityLevel<T> level, Collection<Target> tried, long nowNanos) {
         return level.zones.isEmpty() || level.zones.get(0).hasOnly(tried)
-                ? within.choose(level.members, tried, nowNanos)
+                ? within.choose(level, tried, nowNanos)
                 : choose(level.zones, random.getAsDouble(), tried, nowNanos);
     }
 }

@@ -8,6 +8,7 @@ import io.gossipdiscovery.routing.Priority;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +39,12 @@ public final class PriorityLevel<T> {
      */
     final boolean isZone;
 
+    private final Map<TrackedInstance, Integer> weights = new HashMap<>();
+
     private PriorityLevel(List<Member<T>> members, boolean isZone) {
         this.members = members;
         this.isZone = isZone;
+        members.forEach(it -> weights.merge(it.record, 1, Integer::sum));
         List<Member<T>> near = members.stream().filter(it -> it.candidate.isInZone()).toList();
         if (near.isEmpty() || near.size() == members.size()) {
             zones = List.of();
@@ -93,6 +97,11 @@ public final class PriorityLevel<T> {
         List<E> best =
                 all.stream().filter(it -> candidate.apply(it).siteWeight() >= weight).toList();
         return split(best, candidate).findFirst().orElse(List.of());
+    }
+
+    /** Returns how often an instance is listed. */
+    double weightOf(TrackedInstance record) {
+        return weights.getOrDefault(record, 0);
     }
 
     Priority priority() {

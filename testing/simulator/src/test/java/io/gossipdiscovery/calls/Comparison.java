@@ -32,6 +32,23 @@ record Comparison(Tally ours, Tally control) {
         }
     }
 
+    /**
+     * Returns the largest relative difference in the calls to an instance that gets at least 200
+     * from round robin.
+     */
+    double deviation() {
+        return control.callsByPosition.entrySet().stream()
+                .filter(it -> it.getValue() >= 200)
+                .mapToDouble(
+                        it ->
+                                Math.abs(
+                                        (double) ours.callsByPosition.getOrDefault(it.getKey(), 0)
+                                                        / it.getValue()
+                                                - 1))
+                .max()
+                .orElse(0);
+    }
+
     boolean isClearlyWorse() {
         return ours.isClearlyWorseThan(control);
     }

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 @Tag("slow")
 class GeneratedScenariosTest {
     private static final int COMBINATIONS = Integer.getInteger("sim.combinations", 300);
+    private static final int WEIGHTED = Integer.getInteger("sim.weighted", 150);
     private static final int HISTORIES = Integer.getInteger("sim.histories", 100);
 
     @Test
@@ -106,5 +107,48 @@ class GeneratedScenariosTest {
 
         Results.printRow("first minute: avoidable failures, ratio to round robin", ratio);
         assertThat(ratio).isLessThanOrEqualTo(0.25);
+    }
+
+    @Test
+    void healthyInstancesGetTheShareOfTheirWeights() {
+        Results<Scenario> results =
+                Results.of(
+                        Results.seeds().limit(WEIGHTED),
+                        it -> ScenarioGenerator.weighted(it).withoutFault(),
+                        ScenarioRun::compare);
+
+        Results<Scenario> clean =
+                results.where(
+                        it ->
+                                it.traffic().background().errorShare()
+                                                + it.traffic().background().declinedShare()
+                                        == 0);
+        double unevenPercent = results.average(it -> it.deviation() > 1 / 3.0 ? 100 : 0);
+
+        Results.printRow(
+                "all calls succeed: largest deviation from a share, %",
+                100 * clean.max(Comparison::deviation));
+        Results.printRow(
+                "with errors and 404s: largest deviation, %",
+                100 * results.max(Comparison::deviation));
+        Results.printRow("scenarios with a deviation of over a third, %", unevenPercent);
+        assertThat(clean.describe(it -> it.deviation() > 1 / 3.0)).isEmpty();
+        // A few bad calls in a row look like the start of a fault, and cost an instance calls for
+        // some seconds.
+        assertThat(unevenPercent).isLessThanOrEqualTo(10);
+    }
+
+    @Test
+    void theCallerIsRarelyWorseThanWeightedRoundRobin() {
+        Results<Scenario> results =
+                Results.of(
+                        Results.seeds().limit(WEIGHTED),
+                        ScenarioGenerator::weighted,
+                        ScenarioRun::compare);
+
+        results.print();
+        assertThat(results.clearlyWorsePercent()).isLessThanOrEqualTo(2);
+        assertThat(results.describe(it -> it.excess() > 20)).isEmpty();
+        assertThat(results.failureRatio()).isLessThanOrEqualTo(0.75);
     }
 }

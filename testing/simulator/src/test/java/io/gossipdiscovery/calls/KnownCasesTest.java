@@ -134,6 +134,37 @@ class KnownCasesTest {
         assertThat(6.0 * ours.callsToFirst / ours.calls).isBetween(0.85, 1.15);
     }
 
+    @Test
+    void aCanaryGetsItsWeightUnderLoad() {
+        Tally ours =
+                compare(
+                                Service.of(2, 200).withWeights(List.of(5, 95)),
+                                Traffic.of(1, 1000, Work.of(0.05), 5),
+                                Fault.NONE)
+                        .ours();
+
+        Results.printRow(
+                "share of a canary with the weight 5, %", 100.0 * ours.callsToFirst / ours.calls);
+        assertThat(100.0 * ours.callsToFirst / ours.calls).isBetween(4.5, 5.5);
+    }
+
+    /**
+     * No sibling takes over the backlog of the heaviest instance, so it is avoided only after its
+     * first timeouts.
+     */
+    @ParameterizedTest
+    @CsvSource({"1, 0.05", "3, 0.15"})
+    void aHangingInstanceWithAUniqueWeightIsAvoided(int weight, double limit) {
+        Comparison result =
+                compare(
+                        Service.of(3, 50).withWeights(List.of(weight, 2, 2)),
+                        Traffic.of(1, 50, Work.of(0.05), 5),
+                        new Fault.Hang());
+
+        Results.printRow("hang with the weight " + weight, result.ratio());
+        assertThat(result.ratio()).isLessThanOrEqualTo(limit);
+    }
+
     /** The first instance has the fault in the second of two minutes. */
     private static Comparison compare(Service service, Traffic traffic, Fault fault) {
         return ScenarioRun.compare(

@@ -43,7 +43,7 @@ interface Policy {
 
         @Override
         public void update(List<Server> latest) {
-            servers = latest;
+            servers = Server.weighted(latest);
         }
 
         @Override
@@ -61,6 +61,7 @@ interface Policy {
     final class Production implements Policy {
         private final Balancer<Server> balancer;
         private final Timeline timeline;
+        private List<Server> weighted = List.of();
 
         Production(Dice dice, Timeline timeline) {
             this.balancer =
@@ -73,6 +74,7 @@ interface Policy {
         public void update(List<Server> servers) {
             List<Candidate<Server>> candidates =
                     servers.stream().map(it -> Candidate.of(it, Priority.HEALTHY)).toList();
+            weighted = Server.weighted(servers);
             balancer.update(candidates, timeline.nanos());
         }
 
@@ -80,7 +82,7 @@ interface Policy {
         public Choice choose() {
             Call<Server> call =
                     balancer.start(
-                            balancer.pick(List.of(), timeline.nanos()).orElseThrow(),
+                            balancer.pick(weighted, List.of(), timeline.nanos()).orElseThrow(),
                             timeline.nanos());
             return new Choice(
                     call.instance(), Optional.of(outcome -> call.end(outcome, timeline.nanos())));

@@ -55,6 +55,7 @@ record Scenario(
      * @param queueLimit with this many waiting requests, an instance answers with 503
      * @param rateLimit above this many requests in a second, an instance answers with 429
      * @param dropsAbandonedWork whether an instance stops working when the caller has given up
+     * @param weights those of the instances, repeated as often as needed
      */
     record Service(
             int instances,
@@ -62,7 +63,28 @@ record Scenario(
             int queueLimit,
             int rateLimit,
             boolean dropsAbandonedWork,
-            Optional<Cache> cache) {
+            Optional<Cache> cache,
+            List<Integer> weights) {
+
+        Service(
+                int instances,
+                int workers,
+                int queueLimit,
+                int rateLimit,
+                boolean dropsAbandonedWork,
+                Optional<Cache> cache) {
+            this(instances, workers, queueLimit, rateLimit, dropsAbandonedWork, cache, List.of(1));
+        }
+
+        Service withWeights(List<Integer> weights) {
+            return new Service(
+                    instances, workers, queueLimit, rateLimit, dropsAbandonedWork, cache, weights);
+        }
+
+        int weightAt(int position) {
+            return weights.get(position % weights.size());
+        }
+
         static final int UNLIMITED = Integer.MAX_VALUE;
 
         static Service of(int instances, int workers) {

@@ -120,6 +120,46 @@ final class ScenarioGenerator {
         return withAmpleRoom(new ScenarioGenerator(seed).drawHistory(false));
     }
 
+    /**
+     * Draws a service with weights, at 5 to 5,000 calls a second. Its heaviest instance is at 10 to
+     * 80 % load.
+     */
+    static Scenario weighted(long seed) {
+        return new ScenarioGenerator(seed).drawWeighted();
+    }
+
+    private Scenario drawWeighted() {
+        boolean hasCanary = dice.chance(0.5);
+        List<Integer> weights = new ArrayList<>();
+        while (weights.size() < instances) {
+            weights.add(hasCanary ? 95 : dice.whole(1, 100));
+        }
+        if (hasCanary) {
+            weights.set(dice.whole(0, instances - 1), dice.whole(1, 20));
+        }
+        double rate = dice.logUniform(5, 5000);
+        double meanWork = dice.logUniform(0.005, Math.min(2, 500 / rate));
+        double heaviest =
+                rate * Collections.max(weights) / weights.stream().mapToInt(it -> it).sum();
+        int workers = (int) Math.ceil(heaviest * meanWork / dice.uniform(0.1, 0.8));
+        Traffic traffic =
+                new Traffic(
+                        (int) dice.logUniform(1, 11),
+                        rate,
+                        drawWork(meanWork),
+                        drawBackground(),
+                        meanWork * dice.logUniform(20, MAX_TIMEOUT_FACTOR),
+                        0);
+        double seconds = Math.max(12, Math.min(900, 20_000 / rate));
+        Fault fault = kind == Kind.LOST_CACHE ? Fault.NONE : drawFault(rate, seconds);
+        return new Scenario(
+                seed,
+                Service.of(instances, workers).withWeights(weights),
+                traffic,
+                new Incident(fault, drawSick(), seconds / 4, FOR_EVER, drawSpike()),
+                seconds);
+    }
+
     private static Scenario withAmpleRoom(Scenario drawn) {
         double slowness = drawn.condition().maxSlowness();
         Service service = drawn.service();
@@ -233,11 +273,7 @@ final class ScenarioGenerator {
         int callers = (int) dice.logUniform(1, 41);
         double wantedRate = callers * dice.logUniform(MIN_RATE_PER_CALLER, MAX_RATE_PER_CALLER);
         double meanWork = dice.logUniform(0.005, 2);
-        Background background =
-                new Background(
-                        dice.chance(0.5) ? 0 : dice.logUniform(0.001, 0.05),
-                        dice.chance(0.5) ? 0 : dice.uniform(0, 0.3),
-                        dice.chance(0.3));
+        Background background = drawBackground();
         boolean hasCache = kind == Kind.LOST_CACHE || dice.chance(0.08);
         double hitShare = hasCache ? dice.uniform(0.5, 0.95) : 0;
         double admittedShare =
@@ -261,6 +297,13 @@ final class ScenarioGenerator {
         double unreportedShare = dice.chance(0.3) ? dice.logUniform(0.0005, 0.01) : 0;
         Traffic traffic = new Traffic(callers, rate, work, background, FOR_EVER, unreportedShare);
         return withSufficientTimeout(service, traffic, meanWork);
+    }
+
+    private Background drawBackground() {
+        return new Background(
+                dice.chance(0.5) ? 0 : dice.logUniform(0.001, 0.05),
+                dice.chance(0.5) ? 0 : dice.uniform(0, 0.3),
+                dice.chance(0.3));
     }
 
     private Work drawWork(double mean) {

@@ -118,6 +118,7 @@ final class ScenarioRun {
         }
         if (request.time() >= scenario.measuredFrom()) {
             tally.count(!isLate && answer.isRight());
+            tally.callsByPosition.merge(choice.server().position(), 1, Integer::sum);
             tally.callsToFirst += choice.server() == servers.get(0) ? 1 : 0;
         }
     }

@@ -9,7 +9,10 @@ import io.gossipdiscovery.calls.Scenario.Service;
 import io.gossipdiscovery.internal.balancer.Target;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.Queue;
 
 /** One process of the service in a {@link Scenario}. */
@@ -62,6 +65,25 @@ final class Server {
         this.coldStart = coldStart;
         workers = new Workers(service.workers());
         cachedUntil = new double[service.cache().map(Cache::keys).orElse(0)];
+    }
+
+    int position() {
+        return position;
+    }
+
+    /**
+     * Lists each server as often as its weight says, in the order of Spring's weighted supplier.
+     */
+    static List<Server> weighted(List<Server> servers) {
+        List<Server> all = new ArrayList<>();
+        for (int round = 0; round < Collections.max(servers.get(0).service.weights()); round++) {
+            for (Server it : servers) {
+                if (it.service.weightAt(it.position) > round) {
+                    all.add(it);
+                }
+            }
+        }
+        return List.copyOf(all);
     }
 
     Target target() {

@@ -1,5 +1,8 @@
 package io.gossipdiscovery.calls;
 
+import java.util.HashMap;
+import java.util.Map;
+
 /** The results of one load balancer, summed over the runs of a scenario. */
 final class Tally {
     int runs;
@@ -8,6 +11,8 @@ final class Tally {
 
     /** The calls that went to the first instance, which is sick if any is. */
     long callsToFirst;
+
+    final Map<Integer, Integer> callsByPosition = new HashMap<>();
 
     /** The runs in which some caller reported some instance as an outlier. */
     int accusingRuns;
