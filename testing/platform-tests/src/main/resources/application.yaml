@@ -5,6 +5,7 @@ spring:
   http.clients:
     connect-timeout: 1s
     read-timeout: 5s
+    imperative.factory: jdk # although Reactor Netty is there as a server
 
 management.endpoints.web.exposure.include: health,gossip
 management.endpoint.health:

@@ -22,6 +22,10 @@ record Calls(List<Call> list) {
         return filter(call -> call.route() == route);
     }
 
+    Calls by(String method) {
+        return filter(call -> call.method().equals(method));
+    }
+
     Calls from(int round) {
         return filter(call -> call.round() >= round);
     }

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.platform;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossipdiscovery.platform.shop.Call;
@@ -22,7 +23,9 @@ import java.util.function.UnaryOperator;
 @ExtendWith(KubernetesExtension.class)
 class ServiceBenchmark {
     /** The length of each fault. It is shorter than the liveness probe needs for a restart. */
-    private static final int SECONDS = 20;
+    private static final int SECONDS = 15;
+
+    private static final int QUIET_CALLERS = 3;
 
     /** What a team that relies on its Services would set. */
     private static final String PROBES =
@@ -39,86 +42,183 @@ class ServiceBenchmark {
 
     private final StringBuilder table =
             new StringBuilder(
-                    "| case | gossip-discovery | `Service`, kept connections | `Service`, a new connection for each call |\n|---|---|---|---|\n");
+                    "| GETs + POSTs that fail | of | gossip-discovery | `Service`, kept connections | `Service`, a new connection for each call |\n|---|---|---|---|---|\n");
+
+    private final Shop shop;
+    private final Namespace namespace;
+    private Traffic traffic;
+
+    ServiceBenchmark(Shop shop) {
+        this.shop = shop;
+        namespace = shop.namespace();
+    }
 
     @Test
-    void compare(Shop shop) {
+    void compare() {
         assumeTrue(shop.cluster().lab() != null, "Only in the lab can a test freeze a pod");
-        Namespace namespace = shop.namespace();
         namespace.patch("orders", PROBES);
-        Traffic traffic = shop.callOrders();
+        traffic = shop.callOrders();
         traffic.continueFor(SECONDS);
-        Consumer<String> heal = pod -> namespace.get(pod, "/fault");
+        try {
+            netty();
+            faultyPods();
+            quietCallers();
+            lostMachine();
+            changes();
+            http2();
+        } finally {
+            System.out.println(table);
+        }
+    }
 
-        Calls errors =
-                onEachPod(shop, traffic, pod -> namespace.get(pod, "/fault?fail=true"), heal);
-        row("A pod answers 500 and stays ready: failed calls", errors, Calls::failed);
-        Calls slow = onEachPod(shop, traffic, pod -> namespace.get(pod, "/fault?delay=1000"), heal);
+    private void netty() {
+        List<String> pods = shop.awaitOrders();
+        pods.forEach(pod -> namespace.get(pod, "/netty?service=netty&port=8090"));
+        namespace.kubectl(
+                "expose", "deployment/orders", "--name=netty", "--port=80", "--target-port=8090");
+        traffic = shop.call("netty").countOnceServedBy(pods);
+        traffic.continueFor(SECONDS);
+        row("A pod answers 500 on Netty", withFault("status=500", List.of(traffic)), Calls::failed);
+        traffic = shop.callOrders();
+    }
+
+    private void faultyPods() {
+        List<Traffic> busy = List.of(traffic);
+        row("A pod answers 500 on Tomcat", withFault("status=500", busy), Calls::failed);
+        row("A pod answers 502 on Tomcat", withFault("status=502", busy), Calls::failed);
         row(
                 "A pod takes 1 s instead of 20 ms: calls that take over 1 s",
-                slow,
+                withFault("delay=1000", busy),
                 it -> it.slowerThan(1000));
-        Calls frozen =
-                onEachPod(
-                        shop,
-                        traffic,
-                        pod -> signal(shop, "STOP", pod),
-                        pod -> signal(shop, "CONT", pod));
-        row("A pod is frozen: failed calls", frozen, Calls::failed);
-        Calls killed = onEachPod(shop, traffic, pod -> signal(shop, "KILL", pod), pod -> {});
-        row("A pod is killed: failed calls", killed, Calls::failed);
+        row(
+                "A pod is frozen",
+                onEachPod(busy, pod -> signal("STOP", pod), pod -> signal("CONT", pod)),
+                Calls::failed);
+        row(
+                "A pod is killed",
+                onEachPod(busy, pod -> signal("KILL", pod), pod -> {}),
+                Calls::failed);
+    }
 
+    /** Each of these callers has to learn of the fault by itself. */
+    private void quietCallers() {
+        namespace.addApplication("quiet");
+        namespace.kubectl("scale", "deployment/quiet", "--replicas=" + QUIET_CALLERS);
+        List<Traffic> quiet =
+                namespace.awaitReady("app=quiet", QUIET_CALLERS).stream()
+                        .map(
+                                pod ->
+                                        new Traffic(
+                                                path -> namespace.get(pod, path),
+                                                "orders",
+                                                "orders",
+                                                3000))
+                        .toList();
+        traffic.continueFor(SECONDS);
+        row(
+                "A pod answers 500 on Tomcat, to three quiet callers",
+                withFault("status=500", quiet),
+                Calls::failed);
+        namespace.kubectl("delete", "deployment/quiet", "--cascade=foreground");
+    }
+
+    private void lostMachine() {
+        String own = namespace.pod(shop.awaitStorefront()).node();
+        String lost =
+                namespace.pods(Shop.ORDERS).stream()
+                        .map(Pod::node)
+                        .filter(it -> !it.equals(own))
+                        .findFirst()
+                        .orElseThrow();
+        Command script = shop.cluster().script();
+        row(
+                "A machine is lost for a minute",
+                new Calls(
+                        during(
+                                60,
+                                List.of(traffic),
+                                () -> script.run("disconnect", lost),
+                                () -> script.run("reconnect", lost))),
+                Calls::failed);
+    }
+
+    private void changes() {
         int first = traffic.round();
         namespace.kubectl("rollout", "restart", "deployment/orders");
         List<String> updated = shop.awaitOrders();
         traffic.awaitServedBy(updated);
-        row("A rolling update: failed calls", traffic.callsFrom(first), Calls::failed);
+        row("A rolling update", traffic.callsFrom(first), Calls::failed);
 
         traffic.continueFor(SECONDS);
         namespace.kubectl("scale", "deployment/orders", "--replicas=" + (Shop.REPLICAS + 1));
         List<String> added = new ArrayList<>(namespace.awaitReady(Shop.ORDERS, Shop.REPLICAS + 1));
         added.removeAll(updated);
         first = traffic.round();
-        traffic.continueFor(60);
+        traffic.continueFor(30);
         row(
-                "A fourth pod is ready: its calls in the first minute",
+                "A fourth pod is ready: its calls in the first 30 s",
                 traffic.callsFrom(first),
                 it -> it.answeredBy(added));
-
-        traffic.stop();
-        System.out.println(table);
+        namespace.kubectl("scale", "deployment/orders", "--replicas=" + Shop.REPLICAS);
     }
 
-    /** Returns the calls that began during the faults. */
-    private static Calls onEachPod(
-            Shop shop, Traffic traffic, Consumer<String> begin, Consumer<String> end) {
+    /** The client upgrades its connections, and both controls then keep them. */
+    private void http2() {
+        namespace.kubectl("set", "env", "deployment/orders", "SERVER_HTTP2_ENABLED=true");
+        traffic = shop.callOrders();
+        traffic.continueFor(SECONDS);
+        assertThat(shop.awaitOrders())
+                .map(pod -> namespace.get(pod, "/protocol"))
+                .containsOnly("HTTP/2.0");
+        row(
+                "A pod answers 500 over HTTP/2",
+                withFault("status=500", List.of(traffic)),
+                Calls::failed);
+    }
+
+    private Calls withFault(String fault, List<Traffic> measured) {
+        return onEachPod(
+                measured,
+                pod -> namespace.get(pod, "/fault?" + fault),
+                pod -> namespace.get(pod, "/fault"));
+    }
+
+    private Calls onEachPod(List<Traffic> measured, Consumer<String> begin, Consumer<String> end) {
         List<Call> calls = new ArrayList<>();
-        List<String> pods = shop.awaitOrders();
-        for (String pod : pods) {
-            int first = traffic.round();
-            begin.accept(pod);
-            traffic.continueFor(SECONDS);
-            int last = traffic.round();
-            end.accept(pod);
-            shop.awaitOrders();
-            traffic.awaitServedBy(pods);
-            calls.addAll(traffic.callsFrom(first).before(last).list());
+        for (String pod : shop.awaitOrders()) {
+            calls.addAll(during(SECONDS, measured, () -> begin.accept(pod), () -> end.accept(pod)));
         }
         return new Calls(calls);
     }
 
+    /** Returns the calls that began during a fault. */
+    private List<Call> during(int seconds, List<Traffic> measured, Runnable begin, Runnable end) {
+        List<Integer> first = measured.stream().map(Traffic::round).toList();
+        begin.run();
+        traffic.continueFor(seconds);
+        List<Integer> last = measured.stream().map(Traffic::round).toList();
+        end.run();
+        traffic.awaitServedBy(shop.awaitOrders());
+        List<Call> calls = new ArrayList<>();
+        for (int i = 0; i < measured.size(); i++) {
+            calls.addAll(measured.get(i).callsFrom(first.get(i)).before(last.get(i)).list());
+        }
+        return calls;
+    }
+
     /** Finds the process of a pod by its environment, which holds the unique name of that pod. */
-    private static void signal(Shop shop, String signal, String pod) {
+    private void signal(String signal, String pod) {
         String find =
                 "{ grep -lsxz HOSTNAME=" + pod + " /proc/[0-9]*/environ || true; } | cut -d/ -f3";
         shop.cluster().shell(Path.of("."), "kill -" + signal + " $(" + find + ")");
     }
 
     private void row(String title, Calls calls, UnaryOperator<Calls> part) {
-        table.append("| ").append(title);
+        table.append("| %s | %d".formatted(title, calls.on(Route.GOSSIP).count()));
         for (Route route : Route.values()) {
-            Calls all = calls.on(route);
-            table.append(" | %d of %d".formatted(part.apply(all).count(), all.count()));
+            Calls counted = part.apply(calls.on(route));
+            table.append(
+                    " | %d + %d".formatted(counted.by("GET").count(), counted.by("POST").count()));
         }
         table.append(" |\n");
     }

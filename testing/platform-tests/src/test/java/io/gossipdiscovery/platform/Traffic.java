@@ -31,8 +31,14 @@ final class Traffic {
      * @param control the platform's own host and port for the service
      */
     Traffic(UnaryOperator<String> storefront, String service, String control) {
+        this(storefront, service, control, 1000 / Call.ROUNDS_PER_SECOND);
+    }
+
+    /** Starts calls with another pause between the rounds, which therefore do not measure time. */
+    Traffic(UnaryOperator<String> storefront, String service, String control, int pauseMillis) {
         this.storefront = storefront;
-        storefront.apply("/load/start?service=" + service + "&control=" + control);
+        storefront.apply(
+                "/load/start?service=" + service + "&control=" + control + "&pause=" + pauseMillis);
     }
 
     /** Returns the number of rounds that take at least so many seconds. */

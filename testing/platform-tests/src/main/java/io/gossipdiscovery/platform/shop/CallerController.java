@@ -28,7 +28,7 @@ class CallerController {
 
     /** Starts to call a service by gossip, and at the platform's {@code host:port} for it. */
     @GetMapping("/load/start")
-    void start(@RequestParam String service, @RequestParam String control)
+    void start(@RequestParam String service, @RequestParam String control, @RequestParam int pause)
             throws InterruptedException {
         if (load != null) {
             stop();
@@ -38,7 +38,8 @@ class CallerController {
                         Map.of(
                                 Route.GOSSIP, loadBalanced.baseUrl("http://" + service).build(),
                                 Route.KEPT_CONNECTIONS, plainClient(control),
-                                Route.NEW_CONNECTIONS, plainClient(control)));
+                                Route.NEW_CONNECTIONS, plainClient(control)),
+                        pause);
     }
 
     /** Returns the number of the next round. */

@@ -25,10 +25,9 @@ final class Load {
     private final AtomicInteger nextRound = new AtomicInteger();
     private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
 
-    Load(Map<Route, RestClient> clients) {
+    Load(Map<Route, RestClient> clients, int pauseMillis) {
         this.clients = clients;
-        timer.scheduleWithFixedDelay(
-                this::beginRound, 0, 1000 / Call.ROUNDS_PER_SECOND, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(this::beginRound, 0, pauseMillis, TimeUnit.MILLISECONDS);
     }
 
     int nextRound() {

@@ -3,6 +3,7 @@ package io.gossipdiscovery.platform.shop;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.spi.StatusOverride;
 
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
 import org.jspecify.annotations.Nullable;
@@ -28,16 +29,17 @@ import java.util.concurrent.TimeUnit;
 @RestController
 class ProviderController {
     /** Calls take some time, so that an instance that stops abruptly has some to lose. */
-    private static final Duration WORK = Duration.ofMillis(20);
+    static final Duration WORK = Duration.ofMillis(20);
 
-    private final String hostName;
+    final String hostName;
     private final ObjectProvider<StatusOverride> status;
     private final ApplicationEventPublisher events;
 
     /** The client of the service to which this application passes its calls, if there is one. */
     private final @Nullable RestClient upstream;
 
-    private volatile boolean isFailing;
+    volatile int workStatus = 200;
+    private volatile String protocol = "";
     private volatile long delayMillis;
 
     ProviderController(
@@ -72,22 +74,33 @@ class ProviderController {
     /** Makes the work fail or take longer, while the probes still pass. */
     @GetMapping("/fault")
     void fault(
-            @RequestParam(defaultValue = "false") boolean fail,
+            @RequestParam(defaultValue = "200") int status,
             @RequestParam(defaultValue = "0") long delay) {
-        isFailing = fail;
+        workStatus = status;
         delayMillis = delay;
+    }
+
+    /** Returns the HTTP version of the latest request for work. */
+    @GetMapping("/protocol")
+    String protocol() {
+        return protocol;
     }
 
     /** Answers with the name of the pod or container that has done the work. */
     @RequestMapping("/work")
-    String work(@RequestParam boolean close, HttpMethod method, HttpServletResponse response)
+    String work(
+            @RequestParam boolean close,
+            HttpMethod method,
+            HttpServletRequest request,
+            HttpServletResponse response)
             throws InterruptedException {
         Thread.sleep(WORK.toMillis() + delayMillis);
-        if (close) {
+        protocol = request.getProtocol();
+        if (close && request.getProtocol().equals("HTTP/1.1")) {
             response.setHeader(HttpHeaders.CONNECTION, "close");
         }
-        if (isFailing) {
-            response.setStatus(HttpServletResponse.SC_INTERNAL_SERVER_ERROR);
+        if (workStatus != 200) {
+            response.setStatus(workStatus);
             return hostName;
         }
         return upstream == null
