@@ -26,7 +26,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
-import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
@@ -117,14 +116,11 @@ public final class GossipLoadBalancerClientConfiguration {
         return new CallRecorder(balancer, called);
     }
 
-    /**
-     * Provides a cache that stores nothing. Without any cache bean, Spring Cloud LoadBalancer logs
-     * a warning for each service.
-     */
-    @Bean("gossip.noCache")
+    /** Replaces Spring's cache, which would return stopped instances. */
+    @Bean("gossip.supplierCache")
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-    LoadBalancerCacheManager noCache() {
-        return new NoCache();
+    LoadBalancerCacheManager supplierCache(InstanceLookup lookup) {
+        return lookup.cache;
     }
 
     /** Registers the meters of the load-balanced service. */
@@ -153,7 +149,4 @@ public final class GossipLoadBalancerClientConfiguration {
         return Objects.requireNonNull(
                 context.getParent(), "the load balancer's context has a parent");
     }
-
-    private static final class NoCache extends NoOpCacheManager
-            implements LoadBalancerCacheManager {}
 }

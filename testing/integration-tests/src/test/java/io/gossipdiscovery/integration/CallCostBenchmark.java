@@ -8,6 +8,7 @@ import io.gossipdiscovery.model.Instance;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.HttpStatus;
 import org.springframework.mock.http.client.MockClientHttpRequest;
@@ -97,6 +98,37 @@ class CallCostBenchmark {
             assertThat(costs.get(1).micros / costs.get(0).micros).isLessThan(MAX_RATIO);
             assertThat(costs.get(1).kilobytes / costs.get(0).kilobytes).isLessThan(MAX_RATIO);
             assertThat(firstOfMany.kilobytes / firstOfFew.kilobytes).isLessThan(MAX_RATIO);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void weightsCostLittleMoreThanWithPlainSpringCloud(boolean isReactive) {
+        String[] settings = {
+            "spring.cloud.discovery.reactive.enabled=" + isReactive,
+            "spring.cloud.loadbalancer.configurations=weighted"
+        };
+        List<Instance> weighted =
+                instances(30).stream()
+                        .map(it -> it.withMetadata("weight", String.valueOf(100 - it.port() % 7)))
+                        .toList();
+        try (Applications first = new Applications();
+                Applications second = new Applications()) {
+            List<Cost> costs =
+                    medians(
+                            List.of(
+                                    client(
+                                            ComparedCallers.start(first, weighted, true, settings),
+                                            HttpStatus.OK),
+                                    client(
+                                            ComparedCallers.start(
+                                                    second, weighted, false, settings),
+                                            HttpStatus.OK)));
+
+            System.out.printf(
+                    "reactive %s, 30 weighted instances: %s; plain Spring Cloud %s%n",
+                    isReactive, costs.get(0), costs.get(1));
+            assertThat(costs.get(0).kilobytes / costs.get(1).kilobytes).isLessThan(3);
         }
     }
 

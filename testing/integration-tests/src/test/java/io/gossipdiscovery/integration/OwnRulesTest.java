@@ -17,6 +17,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.client.ServiceInstance;
@@ -42,6 +43,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -69,6 +71,8 @@ class OwnRulesTest {
                     "pinned",
                     "asynchronous",
                     "writing",
+                    "cached",
+                    "cached-then-hinted",
                     "frozen-list");
     private static final List<Map<String, String>> METADATA =
             List.of(
@@ -240,6 +244,25 @@ class OwnRulesTest {
                 .containsExactly(0, 0, CALLS);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"cached", "cached-then-hinted"})
+    void aCachedSupplierIsAskedOnceUntilTheInstancesChange(String service) throws IOException {
+        backends.get(service).get(0).answerWith("200 OK");
+        for (ConfigurableApplicationContext caller : List.of(plain, ours)) {
+            Cached.lookups.set(0);
+            call(caller, service);
+            assertThat(Cached.lookups).hasValue(1);
+        }
+
+        try (Backend added = Backend.plain()) {
+            ours.getBean(GossipNode.class)
+                    .discovery()
+                    .register(Instance.of(service, "added", "127.0.0.1", added.port()));
+            call(ours, service);
+            assertThat(added.arrivals).isNotEmpty();
+        }
+    }
+
     /** Only the third instance has the new path. */
     private void beginRollout(String service) {
         backends.get(service).subList(0, 2).forEach(it -> it.answerWith("404 Not Found"));
@@ -294,6 +317,7 @@ class OwnRulesTest {
     private ConfigurableApplicationContext start(List<String> properties) {
         List<String> all = new ArrayList<>(properties);
         all.add(SPRING + "zone=a");
+        all.add(SPRING + "cache.ttl=1h");
         all.add(SPRING + "retry.enabled=true");
         all.add(SPRING + "clients.retried.retry.retryable-status-codes=500");
         all.add(SPRING + "clients.weighted.configurations=weighted");
@@ -329,6 +353,8 @@ class OwnRulesTest {
         @LoadBalancerClient(name = "hinted", configuration = Hints.class),
         @LoadBalancerClient(name = "pinned", configuration = Hints.class),
         @LoadBalancerClient(name = "asynchronous", configuration = OnAnotherThread.class),
+        @LoadBalancerClient(name = "cached", configuration = Cached.class),
+        @LoadBalancerClient(name = "cached-then-hinted", configuration = Cached.class),
         @LoadBalancerClient(name = "writing", configuration = Writing.class),
         @LoadBalancerClient(name = "frozen-list", configuration = FirstListOnly.class)
     })
@@ -365,6 +391,21 @@ class OwnRulesTest {
                     lists ->
                             lists.map(
                                     it -> first.updateAndGet(known -> known == null ? it : known)));
+        }
+    }
+
+    static class Cached {
+
+        static final AtomicInteger lookups = new AtomicInteger();
+
+        @Bean
+        ServiceInstanceListSupplier cached(ConfigurableApplicationContext context) {
+            var source =
+                    afterDiscovery(
+                            context, lists -> lists.doOnNext(any -> lookups.incrementAndGet()));
+            var cached = ServiceInstanceListSupplier.builder().withBase(source).withCaching();
+            return (source.getServiceId().endsWith("hinted") ? cached.withHints() : cached)
+                    .build(context);
         }
     }
 

@@ -283,10 +283,9 @@ public final class ServiceBalancer {
      */
     public Selection select(Catalog catalog, long nowNanos) {
         Selection selection = router.select(catalog, service);
-        if (!(source instanceof Gossip)) {
+        if (!followGossip(catalog)) {
             return selection; // The load balancer's instances did not come from this selection.
         }
-        useGossip(catalog);
         return Router.explain(selection, balancer.snapshot(nowNanos));
     }
 
@@ -295,9 +294,16 @@ public final class ServiceBalancer {
      * the local instances come from another registry.
      */
     public Optional<Failover> failover(Catalog catalog, long nowNanos) {
-        if (source instanceof Gossip) {
+        followGossip(catalog);
+        return balancer.snapshot(nowNanos).failover();
+    }
+
+    /** Updates the instances if they came from gossip, and returns whether they did. */
+    public boolean followGossip(Catalog catalog) {
+        boolean isGossip = source instanceof Gossip;
+        if (isGossip) {
             useGossip(catalog);
         }
-        return balancer.snapshot(nowNanos).failover();
+        return isGossip;
     }
 }

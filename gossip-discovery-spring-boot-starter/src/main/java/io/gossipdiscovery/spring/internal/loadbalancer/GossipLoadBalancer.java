@@ -79,6 +79,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
         this.lookup = lookup;
         this.reporter = reporter;
         ServiceInstanceListSupplier inner = supplier;
+        boolean isCached = false;
         // Bypass Spring's retry, caching and zone suppliers, because the Balancer does their work.
         // Compare exact classes, because a subclass may filter instances in its own way and must
         // still be called.
@@ -88,9 +89,14 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
             if (inner instanceof ZonePreferenceServiceInstanceListSupplier) {
                 service.preferZone(zone.getZone());
             }
+            isCached |= inner instanceof CachingServiceInstanceListSupplier;
             inner = ((DelegatingServiceInstanceListSupplier) inner).getDelegate();
         }
-        this.rules = inner;
+        // The application's own suppliers may be expensive, so they keep a cache.
+        this.rules =
+                isCached && inner.getClass() != DiscoveryClientServiceInstanceListSupplier.class
+                        ? new CachingServiceInstanceListSupplier(inner, lookup.cache)
+                        : inner;
     }
 
     @Override
@@ -227,6 +233,6 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
                                 updateWithoutRules = result.directUpdate();
                             }
                         })
-                .map(InstanceLookup.Result::instances);
+                .map(result -> service.balancer().intern(result.instances()));
     }
 }

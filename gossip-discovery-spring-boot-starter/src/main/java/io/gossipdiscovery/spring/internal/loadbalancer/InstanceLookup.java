@@ -11,12 +11,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +46,7 @@ import java.util.function.Supplier;
  */
 public final class InstanceLookup {
 
+    public final LoadBalancerCacheManager cache;
     final GossipNode node;
     final ServiceBalancer service;
     private final GossipDiscoveryClient gossip;
@@ -80,7 +83,8 @@ public final class InstanceLookup {
      *
      * @param merger merges the instances found through gossip with those of another registry, such
      *     as Eureka. Null if no extension provides a merger
-     * @param cacheTime how long the load balancer caches the other registry's instances
+     * @param cacheTime how long the load balancer caches the instances of the other registry, and
+     *     of the application's own suppliers
      */
     public InstanceLookup(
             GossipNode node,
@@ -93,6 +97,18 @@ public final class InstanceLookup {
         this.service = service;
         this.merger = merger;
         this.cacheTime = cacheTime;
+        cache = new SupplierCache(this::currentOffer, cacheTime, System::nanoTime);
+    }
+
+    /**
+     * Only the chain itself learns of a change in another registry, so such instances always count
+     * as changed.
+     */
+    private List<ServiceInstance> currentOffer() {
+        boolean isCurrent = service.followGossip(node.catalog());
+        Run run = current.get();
+        List<ServiceInstance> offer = offer(run == null ? widestScope(() -> true) : run.scope);
+        return isCurrent || offer.isEmpty() ? offer : new ArrayList<>(offer);
     }
 
     /** Returns the client that the chain asks in place of the application's. */

@@ -1,0 +1,37 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.util.List;
+
+class SupplierCacheTest {
+
+    private List<String> offer = List.of("a");
+    private long now;
+    private final SupplierCache cache =
+            new SupplierCache(() -> offer, Duration.ofNanos(1000), () -> now);
+
+    @Test
+    void aResultIsKeptForALimitedTime() {
+        cache.getCache("").put("stock", offer);
+        now = 999;
+        assertThat(cache.getCache("").get("stock")).isNotNull();
+        now = 1000;
+        assertThat(cache.getCache("").get("stock")).isNull();
+    }
+
+    @Test
+    void aChangeEmptiesTheCacheAndALateResultFromBeforeItExpiresSoon() {
+        cache.getCache("").put("stock", offer);
+        offer = List.of("b");
+        assertThat(cache.getCache("").get("stock")).isNull();
+
+        now = 5;
+        cache.getCache("").put("stock", List.of("a"));
+        now = 10;
+        assertThat(cache.getCache("").get("stock")).isNull();
+    }
+}
