@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.autoconfigure;
 import feign.Capability;
 
 import io.gossipdiscovery.spring.internal.loadbalancer.CallHeaders;
-import io.gossipdiscovery.spring.internal.loadbalancer.ConnectRetry;
+import io.gossipdiscovery.spring.internal.loadbalancer.ClientRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.FeignCallHeaders;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingFeignCapability;
@@ -37,9 +37,9 @@ public final class GossipFeignAutoConfiguration {
     }
 
     @Bean("gossip.retryingFeignCapability")
-    @ConditionalOnBean(ConnectRetry.class)
+    @ConditionalOnBean(ClientRetry.class)
     @ConditionalOnMissingBean
-    RetryingFeignCapability retryingFeignCapability(ConnectRetry connectRetry) {
-        return new RetryingFeignCapability(connectRetry);
+    RetryingFeignCapability retryingFeignCapability(ClientRetry clientRetry) {
+        return new RetryingFeignCapability(clientRetry);
     }
 }

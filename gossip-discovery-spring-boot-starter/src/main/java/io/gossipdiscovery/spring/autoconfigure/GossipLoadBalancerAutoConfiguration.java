@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.lane.Lanes;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallHeaders;
-import io.gossipdiscovery.spring.internal.loadbalancer.ConnectRetry;
+import io.gossipdiscovery.spring.internal.loadbalancer.ClientRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.FallbackCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingLoadBalancerClient;
@@ -43,14 +43,14 @@ public final class GossipLoadBalancerAutoConfiguration {
      * Lets HTTP clients retry a GET, HEAD or OPTIONS request on another instance if they cannot
      * connect.
      */
-    @Bean("gossip.connectRetry")
+    @Bean("gossip.clientRetry")
     @ConditionalOnMissingBean
     @ConditionalOnProperty(
             name = "gossip.discovery.load-balancer.retry",
             havingValue = "true",
             matchIfMissing = true)
-    ConnectRetry connectRetry() {
-        return new ConnectRetry();
+    ClientRetry clientRetry() {
+        return new ClientRetry();
     }
 
     @Bean("gossip.connectionCheck")
@@ -81,10 +81,10 @@ public final class GossipLoadBalancerAutoConfiguration {
 
     @Bean("gossip.retryingLoadBalancerClient")
     @ConditionalOnClass(name = "org.springframework.web.client.RestClient")
-    @ConditionalOnBean(ConnectRetry.class)
+    @ConditionalOnBean(ClientRetry.class)
     @ConditionalOnMissingBean(LoadBalancerClient.class)
     RetryingLoadBalancerClient retryingLoadBalancerClient(
-            LoadBalancerClientFactory loadBalancers, ConnectRetry connectRetry) {
-        return new RetryingLoadBalancerClient(loadBalancers, connectRetry);
+            LoadBalancerClientFactory loadBalancers, ClientRetry clientRetry) {
+        return new RetryingLoadBalancerClient(loadBalancers, clientRetry);
     }
 }

@@ -6,7 +6,7 @@ import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.lane.Lanes;
 import io.gossipdiscovery.spring.internal.loadbalancer.BalancerNodeAdapter;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallReporter;
-import io.gossipdiscovery.spring.internal.loadbalancer.ConnectRetry;
+import io.gossipdiscovery.spring.internal.loadbalancer.ClientRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.FallbackCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup;
@@ -97,14 +97,14 @@ public final class GossipLoadBalancerClientConfiguration {
             NodeLifecycle node,
             ServiceBalancer balancer,
             ConnectionCheck check,
-            ObjectProvider<ConnectRetry> connectRetry,
+            ObjectProvider<ClientRetry> clientRetry,
             LoadBalancerClientFactory loadBalancers,
             Lanes lanes,
             FallbackCheck fallbackCheck) {
         return new CallReporter(
                 balancer,
                 new BalancerNodeAdapter(node, balancer, check),
-                connectRetry.getIfAvailable(),
+                clientRetry.getIfAvailable(),
                 loadBalancers,
                 lanes,
                 fallbackCheck);

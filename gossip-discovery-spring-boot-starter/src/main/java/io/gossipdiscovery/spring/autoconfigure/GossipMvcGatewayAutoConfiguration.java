@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.loadbalancer.CallHeaders;
-import io.gossipdiscovery.spring.internal.loadbalancer.ConnectRetry;
+import io.gossipdiscovery.spring.internal.loadbalancer.ClientRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.MvcGatewayCallHeaders;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingMvcGateway;
@@ -41,7 +41,7 @@ public final class GossipMvcGatewayAutoConfiguration {
      * application defines its own.
      */
     @Bean("gossip.retryingMvcGateway")
-    @ConditionalOnBean(value = ConnectRetry.class, name = "restClientProxyExchange")
+    @ConditionalOnBean(value = ClientRetry.class, name = "restClientProxyExchange")
     @ConditionalOnMissingBean
     @Primary
     RetryingMvcGateway retryingMvcGateway(

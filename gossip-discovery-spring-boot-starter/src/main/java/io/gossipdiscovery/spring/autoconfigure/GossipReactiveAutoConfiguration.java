@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.autoconfigure;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallHeaders;
-import io.gossipdiscovery.spring.internal.loadbalancer.ConnectRetry;
+import io.gossipdiscovery.spring.internal.loadbalancer.ClientRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.IncomingRequest;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingWebClientFilter;
@@ -79,12 +79,12 @@ public final class GossipReactiveAutoConfiguration {
                 LoadBalancerClientFactory loadBalancers,
                 ObjectProvider<LoadBalancerClientRequestTransformer> transformers,
                 CallHeaders.ForWebClient headers,
-                ObjectProvider<ConnectRetry> connectRetry) {
+                ObjectProvider<ClientRetry> clientRetry) {
             return new RetryingWebClientFilter(
                     loadBalancers,
                     transformers.orderedStream().toList(),
                     headers,
-                    connectRetry.getIfAvailable());
+                    clientRetry.getIfAvailable());
         }
 
         @Bean("gossip.springRetryWebClientFilter")
@@ -134,7 +134,7 @@ public final class GossipReactiveAutoConfiguration {
         }
 
         @Bean("gossip.retryingWebFluxGateway")
-        @ConditionalOnBean(ConnectRetry.class)
+        @ConditionalOnBean(ClientRetry.class)
         static RetryingWebFluxGateway retryingWebFluxGateway() {
             return new RetryingWebFluxGateway();
         }

@@ -213,14 +213,22 @@ public final class BalancerNodeAdapter {
         }
     }
 
+    Catalog catalog() {
+        return node.catalog();
+    }
+
+    /** Returns the instances of the service in all sites. */
+    List<CatalogEntry> entriesIn(Catalog catalog) {
+        return Stream.concat(catalog.all(service).stream(), catalog.remote(service).stream())
+                .toList();
+    }
+
     /**
      * Finds the catalog entry for an address. Returns empty if the instance has gone, or comes from
      * another registry.
      */
     private Optional<CatalogEntry> find(Target target) {
-        Catalog catalog = node.catalog();
-        return Stream.of(catalog.all(service), catalog.remote(service))
-                .flatMap(List::stream)
+        return entriesIn(catalog()).stream()
                 .filter(entry -> Target.of(entry.instance()).equals(target))
                 .findFirst();
     }

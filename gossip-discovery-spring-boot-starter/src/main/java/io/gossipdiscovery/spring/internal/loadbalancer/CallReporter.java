@@ -1,10 +1,10 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
-import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.transport.encryption.LaneMark;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
@@ -41,11 +41,14 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     private final ServiceBalancer service;
     private final Balancer<ServiceInstance> balancer;
     private final BalancerNodeAdapter log;
-    private final @Nullable ConnectRetry connectRetry;
+    private final @Nullable ClientRetry clientRetry;
     private final LoadBalancerClientFactory loadBalancers;
     private final Lanes lanes;
     private final FallbackCheck fallbackCheck;
-    private final RunningCalls running = new RunningCalls();
+    private final RunningCalls<Started> running = new RunningCalls<>();
+
+    /** A running call, and the catalog at its start. */
+    private record Started(Call<ServiceInstance> call, Catalog catalog) {}
 
     /** Whether the instances are chosen by a {@link GossipLoadBalancer}, which knows lanes. */
     private volatile boolean trustsChoices;
@@ -53,12 +56,12 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     /**
      * Creates the reporter for one service.
      *
-     * @param connectRetry null if retries are disabled
+     * @param clientRetry null if retries are disabled
      */
     public CallReporter(
             ServiceBalancer service,
             BalancerNodeAdapter log,
-            @Nullable ConnectRetry connectRetry,
+            @Nullable ClientRetry clientRetry,
             LoadBalancerClientFactory loadBalancers,
             Lanes lanes,
             FallbackCheck fallbackCheck) {
@@ -67,7 +70,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         this.service = service;
         this.balancer = service.balancer();
         this.log = log;
-        this.connectRetry = connectRetry;
+        this.clientRetry = clientRetry;
         this.loadBalancers = loadBalancers;
     }
 
@@ -115,9 +118,10 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
             service.fallbackCalls.increment();
         }
         long now = System.nanoTime();
+        Catalog catalog = log.catalog();
         GatewayAttempts.add(
                 new GatewayAttempts.Attempt(
-                        service.service(), loadBalancers, this, request, instance),
+                        service.service(), loadBalancers, this, request, instance, catalog),
                 ServiceBalancer.targetOf(instance));
         if (isWebSocket(request)) {
             // Do not track a WebSocket as a call: it lasts until the user disconnects, and the
@@ -125,7 +129,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
             // instance instead.
             balancerOf(mark).requestCheck(instance, now);
         } else {
-            running.put(request, balancerOf(mark).start(instance, now));
+            running.put(request, new Started(balancerOf(mark).start(instance, now), catalog));
         }
         log.update();
     }
@@ -174,9 +178,9 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
      * recorded.
      */
     void end(@Nullable Request<?> request, Outcome outcome) {
-        Call<ServiceInstance> call = running.remove(request);
-        if (call != null) {
-            end(call, outcome);
+        Started started = running.remove(request);
+        if (started != null) {
+            end(started.call, outcome);
         }
     }
 
@@ -197,15 +201,21 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
 
     /** Records an attempt that failed with an exception. */
     void failed(@Nullable Request<Object> request, Throwable exception) {
-        Call<ServiceInstance> call = running.remove(request);
-        if (call == null || request == null) {
+        Started started = running.remove(request);
+        if (started == null || request == null) {
             return;
         }
+        Call<ServiceInstance> call = started.call;
         ServiceInstance called = call.instance();
         boolean isGateway = GatewayAttempts.urlOf(request) != null;
         ConnectionFailure failure =
                 ClientExceptions.failureOf(exception, called, isGateway).orElse(null);
-        if (failure == null || failure == ConnectionFailure.TLS && !usesTls(called, request)) {
+        boolean isFromRedirect = failure == ConnectionFailure.TLS && !usesTls(called, request);
+        boolean hasSpringRetry = request.getContext() instanceof RetryableRequestContext;
+        if (clientRetry != null && !isFromRedirect && !hasSpringRetry) {
+            clientRetry.allow(exception, retryAfter(exception, called, isGateway, started.catalog));
+        }
+        if (failure == null || isFromRedirect) {
             end(call, ClientExceptions.outcomeOf(exception));
             return;
         }
@@ -215,11 +225,12 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
             service.answeredBy(null);
             log.update();
         }
-        boolean hasSpringRetry = request.getContext() instanceof RetryableRequestContext;
-        if (connectRetry != null && failure != ConnectionFailure.BROKEN && !hasSpringRetry) {
-            Target failed = ServiceBalancer.targetOf(called);
-            connectRetry.addFailedConnection(exception, failed);
-        }
+    }
+
+    @Nullable Retry retryAfter(
+            Throwable exception, ServiceInstance called, boolean isGateway, Catalog atStart) {
+        return Retry.after(
+                exception, called, isGateway, log.entriesIn(atStart), log.entriesIn(log.catalog()));
     }
 
     /** Passes on what the {@link Balancer} has to report. */

@@ -4,6 +4,7 @@ import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.client.RestClientResponseException;
 import org.springframework.web.reactive.function.client.WebClientRequestException;
@@ -78,6 +79,10 @@ final class ClientExceptions {
     /** The methods of the JDK in which a socket connects. */
     private static final Set<String> CONNECTING = Set.of("connect", "connect0", "finishConnect");
 
+    /** The classes of the JDK that report a broken connection with a plain {@link IOException}. */
+    private static final String JDK_CONNECTIONS =
+            "(sun\\.nio\\.ch|jdk\\.internal\\.net\\.http)\\..*";
+
     private static final boolean HAS_WEB_CLIENT =
             ClassUtils.isPresent(
                     "org.springframework.web.reactive.function.client.WebClientRequestException",
@@ -107,6 +112,30 @@ final class ClientExceptions {
         return causes.stream().anyMatch(ClientExceptions::isFromTransport)
                 ? Outcome.ERROR
                 : Outcome.ABANDONED;
+    }
+
+    /** Returns whether the client's own timeout has ended the call, rather than a cancellation. */
+    static boolean isReadTimeout(Throwable exception, ServiceInstance called, boolean isGateway) {
+        return isAbout(called, exception, isGateway)
+                && outcomeOf(exception) == Outcome.TIMEOUT
+                && causes(exception).stream().anyMatch(it -> name(it).contains("Timeout"));
+    }
+
+    /**
+     * Returns whether a plain {@link IOException} only looks like a broken connection. An
+     * interceptor may throw one to reject a response, and the JDK's client does so if its timeout
+     * closes a body that an interceptor is reading.
+     */
+    static boolean isFromHandlingTheResponse(Throwable exception) {
+        Throwable root = NestedExceptionUtils.getMostSpecificCause(exception);
+        return root.getClass() == IOException.class
+                        && Arrays.stream(root.getStackTrace())
+                                .limit(1)
+                                .noneMatch(frame -> frame.getClassName().matches(JDK_CONNECTIONS))
+                || causes(exception).stream()
+                        .flatMap(it -> Arrays.stream(it.getStackTrace()))
+                        .anyMatch(
+                                frame -> frame.getClassName().endsWith("HttpResponseInputStream"));
     }
 
     private static boolean isFromTransport(Throwable cause) {

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.balancer.Target;
 
 import org.jspecify.annotations.Nullable;
@@ -51,19 +51,19 @@ final class GatewayAttempts {
             LoadBalancerClientFactory loadBalancers,
             CallReporter reporter,
             Request<Object> request,
-            ServiceInstance instance) {
+            ServiceInstance instance,
+            Catalog catalog) {
 
         /**
-         * Returns whether the request can be retried on another instance. That requires a failure
-         * to connect, and that no filter has written this instance's address into a header.
+         * Returns the retry that a failure allows. Returns null if it allows none, or if a filter
+         * has written this instance's address into a header.
          */
-        boolean mayGoElsewhere(Throwable exception, HttpHeaders headers) {
+        @Nullable Retry retryAfter(Throwable exception, HttpHeaders headers) {
             Predicate<String> hasAddress =
                     Pattern.compile(Pattern.quote(address()) + "\\b").asPredicate();
-            return ClientExceptions.failureOf(exception, instance, true)
-                            .filter(failure -> failure != ConnectionFailure.BROKEN)
-                            .isPresent()
-                    && headers.headerSet().stream().map(Object::toString).noneMatch(hasAddress);
+            return headers.headerSet().stream().map(Object::toString).anyMatch(hasAddress)
+                    ? null
+                    : reporter.retryAfter(exception, instance, true, catalog);
         }
 
         private String address() {

@@ -107,7 +107,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     @Override
     @SuppressWarnings("rawtypes")
     public Flux<List<ServiceInstance>> get(Request request) {
-        Target resent = ConnectRetry.failedTarget();
+        Target resent = ClientRetry.failedTarget();
         return Mono.deferContextual(
                         context -> {
                             IncomingHeaders incoming = IncomingHeaders.current(context);

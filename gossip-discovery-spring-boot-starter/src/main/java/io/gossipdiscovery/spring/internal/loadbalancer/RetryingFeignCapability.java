@@ -9,27 +9,27 @@ import org.springframework.aot.hint.annotation.Reflective;
 import java.io.IOException;
 
 /**
- * Adds {@link ConnectRetry} to Feign clients, so that a GET, HEAD or OPTIONS request without a body
- * is retried if the client cannot connect.
+ * Adds {@link ClientRetry} to Feign clients, so that a GET, HEAD or OPTIONS request without a body
+ * is retried as {@link Retry} allows.
  */
 public final class RetryingFeignCapability implements Capability {
-    private final ConnectRetry connectRetry;
+    private final ClientRetry clientRetry;
 
-    public RetryingFeignCapability(ConnectRetry connectRetry) {
-        this.connectRetry = connectRetry;
+    public RetryingFeignCapability(ClientRetry clientRetry) {
+        this.clientRetry = clientRetry;
     }
 
     @Override
     @Reflective // Feign calls this method by reflection.
     public Client enrich(Client client) {
         return (request, options) -> {
-            ConnectRetry.Attempt<Response, IOException> attempt =
+            ClientRetry.Attempt<Response, IOException> attempt =
                     () -> client.execute(request, options);
             // Do not retry a request with a body, because Feign's default client turns a GET with a
             // body into a POST.
             boolean mayRepeat =
-                    ConnectRetry.isSafe(request.httpMethod().name()) && request.body() == null;
-            return connectRetry.send(mayRepeat, attempt, attempt);
+                    ClientRetry.isSafe(request.httpMethod().name()) && request.body() == null;
+            return clientRetry.send(mayRepeat, attempt, attempt);
         };
     }
 }

@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.HttpRequestLoadBalancerRequest;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerRequest;
+import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalancer;
 import org.springframework.cloud.loadbalancer.blocking.client.BlockingLoadBalancerClient;
 import org.springframework.http.HttpHeaders;
@@ -13,41 +14,47 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Adds {@link ConnectRetry} to {@code RestTemplate} and {@code RestClient}. It does not apply if
+ * Adds {@link ClientRetry} to {@code RestTemplate} and {@code RestClient}. It does not apply if
  * Spring Cloud's own retry is used, which chooses its instances itself.
  */
 public class RetryingLoadBalancerClient extends BlockingLoadBalancerClient {
-    private final ConnectRetry connectRetry;
+    private final ClientRetry clientRetry;
 
     public RetryingLoadBalancerClient(
-            ReactiveLoadBalancer.Factory<ServiceInstance> loadBalancers,
-            ConnectRetry connectRetry) {
+            ReactiveLoadBalancer.Factory<ServiceInstance> loadBalancers, ClientRetry clientRetry) {
         super(loadBalancers);
-        this.connectRetry = connectRetry;
+        this.clientRetry = clientRetry;
+    }
+
+    @Override
+    public <T> ServiceInstance choose(String service, Request<T> request) {
+        ServiceInstance chosen = super.choose(service, request);
+        ClientRetry.checkChoice(chosen);
+        return chosen;
     }
 
     @Override
     public <T> T execute(String service, LoadBalancerRequest<T> call) throws IOException {
-        ConnectRetry.Attempt<T, IOException> attempt = () -> super.execute(service, call);
+        ClientRetry.Attempt<T, IOException> attempt = () -> super.execute(service, call);
         HttpRequest request =
                 call instanceof HttpRequestLoadBalancerRequest<T> http
                         ? http.getHttpRequest()
                         : null;
         if (request == null
-                || !ConnectRetry.isSafe(request.getMethod().name())
+                || !ClientRetry.isSafe(request.getMethod().name())
                 || request.getHeaders().getContentLength() > 0) {
-            return connectRetry.send(false, attempt, attempt);
+            return clientRetry.send(false, attempt, attempt);
         }
         Runnable rewind = LaterInterceptors.mark(call);
         if (rewind == null) {
-            return connectRetry.send(false, attempt, attempt);
+            return clientRetry.send(false, attempt, attempt);
         }
         // Save the headers and attributes for the retry, because later interceptors may change them
         // in place.
         HttpHeaders headers = new HttpHeaders();
         request.getHeaders().forEach(headers::addAll);
         Map<String, Object> attributes = new HashMap<>(request.getAttributes());
-        return connectRetry.send(
+        return clientRetry.send(
                 true,
                 attempt,
                 () -> {

@@ -20,7 +20,7 @@ import java.io.IOException;
 import java.net.URI;
 
 /**
- * Makes Spring Cloud Gateway on WebMVC retry a request if it cannot connect. Only GET, HEAD and
+ * Makes Spring Cloud Gateway on WebMVC retry a request as {@link Retry} allows. Only GET, HEAD and
  * OPTIONS requests without a body are retried. This class wraps the gateway's {@link
  * ProxyExchange}, which sends the request after all filters have run.
  */
@@ -38,7 +38,7 @@ public final class RetryingMvcGateway implements ProxyExchange {
     public ServerResponse exchange(Request request) {
         URI url = request.getUri();
         if (url == null
-                || !ConnectRetry.isSafe(request.getMethod().name())
+                || !ClientRetry.isSafe(request.getMethod().name())
                 || mayHaveBody(request.getServerRequest().servletRequest())) {
             return sender.exchange(request);
         }
@@ -46,16 +46,21 @@ public final class RetryingMvcGateway implements ProxyExchange {
         try {
             return sender.exchange(request);
         } catch (RuntimeException e) {
-            if (first == null || !first.mayGoElsewhere(e, request.getHeaders())) {
+            Retry retry = first == null ? null : first.retryAfter(e, request.getHeaders());
+            if (first == null || retry == null) {
                 throw e;
             }
             first.reporter().failed(first.request(), e);
+            ServiceInstance next = first.next(chooseAgain(first));
+            if (!retry.accepts(next)) {
+                throw e;
+            }
+            return resend(request, url, first, next);
         }
-        return resend(request, url, first);
     }
 
-    private ServerResponse resend(Request request, URI firstUrl, Attempt first) {
-        ServiceInstance next = first.next(chooseAgain(first));
+    private ServerResponse resend(
+            Request request, URI firstUrl, Attempt first, ServiceInstance next) {
         URI url = GatewayAttempts.urlAt(next, firstUrl);
         MvcUtils.setRequestUrl(request.getServerRequest(), url);
         RequestBuilder second =

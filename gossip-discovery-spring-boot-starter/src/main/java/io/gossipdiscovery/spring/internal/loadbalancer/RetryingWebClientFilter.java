@@ -2,6 +2,9 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestDataContext;
+import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancerClientRequestTransformer;
 import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalancer;
 import org.springframework.cloud.client.loadbalancer.reactive.ReactorLoadBalancerExchangeFilterFunction;
@@ -14,24 +17,24 @@ import reactor.core.publisher.Mono;
 
 import java.util.List;
 
-/** Adds {@link ConnectRetry} to {@code WebClient}, and reports cancelled calls. */
+/** Adds {@link ClientRetry} to {@code WebClient}, and reports cancelled calls. */
 public class RetryingWebClientFilter extends ReactorLoadBalancerExchangeFilterFunction {
     private final CallHeaders.ForWebClient headers;
-    private final @Nullable ConnectRetry connectRetry;
+    private final @Nullable ClientRetry clientRetry;
 
     /**
      * Creates the filter for all load-balanced clients of an application.
      *
-     * @param connectRetry null if retries are disabled
+     * @param clientRetry null if retries are disabled
      */
     public RetryingWebClientFilter(
             ReactiveLoadBalancer.Factory<ServiceInstance> loadBalancers,
             List<LoadBalancerClientRequestTransformer> transformers,
             CallHeaders.ForWebClient headers,
-            @Nullable ConnectRetry connectRetry) {
+            @Nullable ClientRetry clientRetry) {
         super(loadBalancers, transformers);
         this.headers = headers;
-        this.connectRetry = connectRetry;
+        this.clientRetry = clientRetry;
     }
 
     @Override
@@ -39,16 +42,27 @@ public class RetryingWebClientFilter extends ReactorLoadBalancerExchangeFilterFu
         return Mono.deferContextual(context -> send(headers.withMark(request, context), next));
     }
 
+    @Override
+    protected Mono<Response<ServiceInstance>> choose(
+            String service, Request<RequestDataContext> request) {
+        return Mono.deferContextual(
+                context -> {
+                    Retry retry = context.get(WebClientAttempt.class).retry;
+                    return super.choose(service, request)
+                            .doOnNext(it -> ClientRetry.checkChoice(retry, it.getServer()));
+                });
+    }
+
     private Mono<ClientResponse> send(ClientRequest request, ExchangeFunction next) {
-        if (connectRetry == null) {
-            return WebClientAttempt.of(List.of(), () -> super.filter(request, next));
+        if (clientRetry == null) {
+            return WebClientAttempt.of(null, () -> super.filter(request, next));
         }
         // Do not retry a request with a body, because the body may be a stream that can be read
         // only once.
         boolean mayRepeat =
-                ConnectRetry.isSafe(request.method().name())
+                ClientRetry.isSafe(request.method().name())
                         && request.body() == BodyInserters.empty();
-        return connectRetry.send(
-                mayRepeat, tried -> WebClientAttempt.of(tried, () -> super.filter(request, next)));
+        return clientRetry.send(
+                mayRepeat, retry -> WebClientAttempt.of(retry, () -> super.filter(request, next)));
     }
 }

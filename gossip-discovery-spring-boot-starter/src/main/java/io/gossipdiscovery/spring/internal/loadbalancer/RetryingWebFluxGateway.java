@@ -42,12 +42,12 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Makes Spring Cloud Gateway on WebFlux retry on another instance if it cannot connect. The retry
- * is added by a proxy around the {@link NettyRoutingFilter}. A separate retry filter could not be
- * placed last in the chain, so each retry would run the filters after it again.
+ * Makes Spring Cloud Gateway on WebFlux retry on another instance as {@link Retry} allows. The
+ * retry is added by a proxy around the {@link NettyRoutingFilter}. A separate retry filter could
+ * not be placed last in the chain, so each retry would run the filters after it again.
  *
- * <p>The routing filter reads the request body only once it is connected. If it fails before that
- * point, nothing has been sent, so the request can be retried whatever its HTTP method.
+ * <p>The routing filter reads the request body only once it is connected. If it cannot connect,
+ * nothing has been sent, so the request can be retried whatever its HTTP method.
  */
 public final class RetryingWebFluxGateway implements BeanPostProcessor {
     private static final GatewayFilterChain END = exchange -> Mono.empty();
@@ -87,24 +87,36 @@ public final class RetryingWebFluxGateway implements BeanPostProcessor {
         WatchedRequest request = new WatchedRequest(exchange.getRequest());
         return sender.filter(exchange.mutate().request(request).build(), END)
                 .onErrorResume(
-                        e -> request.mayRepeat() && first.mayGoElsewhere(e, request.getHeaders()),
-                        e ->
-                                chooseAgain(first, e, exchange)
-                                        .flatMap(
-                                                next ->
-                                                        sender.filter(
-                                                                moveTo(next, first, exchange),
-                                                                END)))
+                        e -> {
+                            Retry retry = first.retryAfter(e, request.getHeaders());
+                            if (retry == null || !request.mayRepeat(retry)) {
+                                return Mono.error(e);
+                            }
+                            first.reporter().failed(first.request(), e);
+                            return chooseAgain(first)
+                                    .filter(retry::accepts)
+                                    .switchIfEmpty(Mono.error(e))
+                                    .doOnNext(next -> reportRetry(first, e, next, exchange))
+                                    .flatMap(
+                                            next ->
+                                                    sender.filter(
+                                                            moveTo(next, first, exchange), END));
+                        })
                 .then(Mono.defer(() -> chain.filter(exchange)));
     }
 
-    /**
-     * Chooses the instance for the retry, and notifies the load balancer's lifecycle listeners of
-     * the failed attempt and the new one.
-     */
+    private static Mono<ServiceInstance> chooseAgain(Attempt first) {
+        ReactiveLoadBalancer<ServiceInstance> balancer =
+                Objects.requireNonNull(first.loadBalancers().getInstance(first.service()));
+        return Mono.from(balancer.choose(first.request()))
+                .map(chosen -> first.next(chosen.getServer()))
+                .defaultIfEmpty(first.instance());
+    }
+
+    /** Notifies the load balancer's lifecycle listeners of the failed attempt and the new one. */
     @SuppressWarnings({"rawtypes", "unchecked"})
-    private static Mono<ServiceInstance> chooseAgain(
-            Attempt first, Throwable failure, ServerWebExchange exchange) {
+    private static void reportRetry(
+            Attempt first, Throwable failure, ServiceInstance next, ServerWebExchange exchange) {
         // Stop the first attempt's observation, because the retry starts a new one and the gateway
         // stops only the last.
         if (exchange.getAttributes().remove(ServerWebExchangeUtils.GATEWAY_OBSERVATION_ATTR)
@@ -125,18 +137,7 @@ public final class RetryingWebFluxGateway implements BeanPostProcessor {
                                 new CompletionContext<>(
                                         Status.FAILED, failure, first.request(), failed)));
         listeners.forEach(it -> it.onStart(first.request()));
-        ReactiveLoadBalancer<ServiceInstance> balancer =
-                Objects.requireNonNull(first.loadBalancers().getInstance(first.service()));
-        return Mono.from(balancer.choose(first.request()))
-                .map(chosen -> first.next(chosen.getServer()))
-                .defaultIfEmpty(first.instance())
-                .doOnNext(
-                        next ->
-                                listeners.forEach(
-                                        it ->
-                                                it.onStartRequest(
-                                                        first.request(),
-                                                        new DefaultResponse(next))));
+        listeners.forEach(it -> it.onStartRequest(first.request(), new DefaultResponse(next)));
     }
 
     /**
@@ -190,9 +191,11 @@ public final class RetryingWebFluxGateway implements BeanPostProcessor {
                     .doOnComplete(() -> hasEnded = true);
         }
 
-        boolean mayRepeat() {
+        boolean mayRepeat(Retry retry) {
             boolean isBodyIntact = !isRead || hasEnded && !hasBytes;
-            return !isAskedFor || ConnectRetry.isSafe(getMethod().name()) && isBodyIntact;
+            // After a timeout, a connection that is just being opened may still send the request.
+            boolean isUnsent = !isAskedFor && !retry.wasConnected();
+            return isUnsent || ClientRetry.isSafe(getMethod().name()) && isBodyIntact;
         }
     }
 }

@@ -1,9 +1,7 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.internal.balancer.Call;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.cloud.client.ServiceInstance;
 
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
@@ -14,19 +12,21 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Maps each load balancer request to its running call. Requests are referenced weakly, because some
  * clients never report the end of a call. Thread-safe.
+ *
+ * @param <T> what is kept about a call
  */
-final class RunningCalls {
-    private final Map<Key, Call<ServiceInstance>> calls = new ConcurrentHashMap<>();
+final class RunningCalls<T> {
+    private final Map<Key, T> calls = new ConcurrentHashMap<>();
     private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
 
-    void put(Object request, Call<ServiceInstance> call) {
+    void put(Object request, T call) {
         for (Reference<?> key = collected.poll(); key != null; key = collected.poll()) {
             calls.remove(key);
         }
         calls.put(new Key(request, collected), call);
     }
 
-    @Nullable Call<ServiceInstance> remove(@Nullable Object request) {
+    @Nullable T remove(@Nullable Object request) {
         return request == null ? null : calls.remove(new Key(request, null));
     }
 

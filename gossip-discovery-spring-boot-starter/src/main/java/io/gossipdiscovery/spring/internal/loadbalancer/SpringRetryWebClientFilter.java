@@ -34,7 +34,7 @@ public class SpringRetryWebClientFilter extends RetryableLoadBalancerExchangeFil
         return Mono.deferContextual(
                 context ->
                         WebClientAttempt.of(
-                                List.of(),
+                                null,
                                 () -> super.filter(headers.withMark(request, context), next)));
     }
 }

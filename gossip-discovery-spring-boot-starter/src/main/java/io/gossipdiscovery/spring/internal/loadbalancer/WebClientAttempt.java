@@ -19,24 +19,24 @@ import java.util.function.Supplier;
  * does not report cancellations.
  */
 final class WebClientAttempt {
-    private final List<Target> tried;
+    final @Nullable Retry retry;
     private volatile @Nullable Request<?> request;
     private volatile @Nullable CallReporter reporter;
 
-    private WebClientAttempt(List<Target> tried) {
-        this.tried = tried;
+    private WebClientAttempt(@Nullable Retry retry) {
+        this.retry = retry;
     }
 
     /**
      * Wraps an HTTP exchange so that it runs with a new {@code WebClientAttempt} in its Reactor
      * context. If the exchange is cancelled, the call is reported as finished.
      *
-     * @param tried the addresses of earlier attempts, which the load balancer should avoid
+     * @param retry null unless this is the second attempt of the built-in retry
      */
-    static <T> Mono<T> of(List<Target> tried, Supplier<Mono<T>> exchange) {
+    static <T> Mono<T> of(@Nullable Retry retry, Supplier<Mono<T>> exchange) {
         return Mono.deferContextual(
                 context -> {
-                    WebClientAttempt attempt = new WebClientAttempt(tried);
+                    WebClientAttempt attempt = new WebClientAttempt(retry);
                     return exchange.get()
                             .contextWrite(it -> it.put(WebClientAttempt.class, attempt))
                             .doOnCancel(
@@ -52,7 +52,7 @@ final class WebClientAttempt {
     }
 
     List<Target> tried() {
-        return tried;
+        return retry == null ? List.of() : List.of(retry.failed());
     }
 
     /**

@@ -23,7 +23,7 @@ class RunningCallsTest {
                     () -> 0,
                     Balancer.DEFAULT_EJECTION_TIME,
                     true);
-    private final RunningCalls calls = new RunningCalls();
+    private final RunningCalls<Call<ServiceInstance>> calls = new RunningCalls<>();
 
     @Test
     void equalRequestsAreTwoCalls() {

@@ -14,8 +14,8 @@ import reactor.core.publisher.Mono;
 import java.net.ConnectException;
 
 /** When a request is sent again. */
-class ConnectRetryTest {
-    private final ConnectRetry connectRetry = new ConnectRetry();
+class ClientRetryTest {
+    private final ClientRetry clientRetry = new ClientRetry();
     private int attempts;
     private boolean mayRepeat = true;
 
@@ -45,7 +45,7 @@ class ConnectRetryTest {
     void nestedCallsMakeTwoAttemptsTogether() {
         assertThatThrownBy(
                         () ->
-                                connectRetry.send(
+                                clientRetry.send(
                                         true,
                                         () -> send(false, 9, true),
                                         () -> send(false, 9, true)))
@@ -57,22 +57,22 @@ class ConnectRetryTest {
     @ValueSource(booleans = {true, false})
     void anUnsafeRequestIsNotRepeatedByAnEnclosingSafeOne(boolean reactive) {
         mayRepeat = false;
-        ConnectRetry.Attempt<String, RuntimeException> inner = () -> send(reactive, 1, true);
+        ClientRetry.Attempt<String, RuntimeException> inner = () -> send(reactive, 1, true);
 
-        assertThatThrownBy(() -> connectRetry.send(true, inner, inner))
+        assertThatThrownBy(() -> clientRetry.send(true, inner, inner))
                 .hasRootCauseMessage("attempt 1");
         assertThat(attempts).isEqualTo(1);
     }
 
     private String send(boolean reactive, int failures, boolean cannotConnect) {
         if (!reactive) {
-            return connectRetry.send(
+            return clientRetry.send(
                     mayRepeat,
                     () -> attempt(failures, cannotConnect),
                     () -> attempt(failures, cannotConnect));
         }
         Mono<String> attempt = Mono.fromSupplier(() -> attempt(failures, cannotConnect));
-        return connectRetry.send(mayRepeat, tried -> attempt).blockOptional().orElseThrow();
+        return clientRetry.send(mayRepeat, tried -> attempt).blockOptional().orElseThrow();
     }
 
     /** Fails so many times, then returns an answer. */
@@ -83,7 +83,7 @@ class ConnectRetryTest {
         RuntimeException failure =
                 new IllegalStateException(new ConnectException("attempt " + attempts));
         if (cannotConnect) {
-            connectRetry.addFailedConnection(failure, new Target("127.0.0.1", 1));
+            clientRetry.allow(failure, new Retry(new Target("127.0.0.1", 1), false, next -> true));
         }
         throw failure;
     }
