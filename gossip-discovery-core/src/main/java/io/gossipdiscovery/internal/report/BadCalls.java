@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * A {@link Finding} about the calls to one service, and whose calls these are.
@@ -74,9 +75,21 @@ record BadCalls(
                             Share meanwhile = during(it, others);
                             return meanwhile.value() < Finding.MIN_ERRORS
                                     && meanwhile.evidenceOfDifference(it.change().now())
-                                            > Share.SIGNIFICANT;
+                                            > Share.SIGNIFICANT
+                                    && !haveRecovered(it, others);
                         })
                 .map(it -> of(it, some, others));
+    }
+
+    /**
+     * Members that hardly call any more still remember an outage that the others have shared, and
+     * have seen end.
+     */
+    private static boolean haveRecovered(Finding finding, List<MemberCalls> others) {
+        List<Share> shares = sharesDuring(finding, others);
+        return IntStream.range(0, shares.size())
+                .anyMatch(
+                        i -> Finding.exceedsStandard(Share.sum(shares.subList(i, shares.size()))));
     }
 
     private static BadCalls of(
@@ -90,10 +103,13 @@ record BadCalls(
     }
 
     private static Share during(Finding finding, List<MemberCalls> some) {
-        return Share.sum(
-                finding.measure().sharesOf(MemberCalls.sum(some)).stream()
-                        .filter(it -> it.fromAge() < finding.change().now().toAge())
-                        .toList());
+        return Share.sum(sharesDuring(finding, some));
+    }
+
+    private static List<Share> sharesDuring(Finding finding, List<MemberCalls> some) {
+        return finding.measure().sharesOf(MemberCalls.sum(some)).stream()
+                .filter(it -> it.fromAge() < finding.change().now().toAge())
+                .toList();
     }
 
     List<String> callers() {

@@ -43,13 +43,13 @@ record Finding(Measure measure, Change change, CallSeries series) {
                 .filter(
                         it ->
                                 measure == Measure.ERRORS
-                                        ? it.exceedsStandard()
+                                        ? exceedsStandard(it.change.now())
                                         : it.isLargeRise(shares));
     }
 
-    private boolean exceedsStandard() {
-        return change.now().value() >= MIN_ERRORS
-                && change.now().evidenceAgainst(HEALTHY_ERRORS) > Share.SIGNIFICANT;
+    static boolean exceedsStandard(Share share) {
+        return share.value() >= MIN_ERRORS
+                && share.evidenceAgainst(HEALTHY_ERRORS) > Share.SIGNIFICANT;
     }
 
     private boolean isLargeRise(List<Share> shares) {

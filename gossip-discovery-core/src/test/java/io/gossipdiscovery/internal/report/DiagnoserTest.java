@@ -133,6 +133,19 @@ class DiagnoserTest {
     }
 
     @Test
+    void anIdlePodDoesNotBringBackAnOutageThatItsSiblingsHaveSeenEnd() {
+        start("orders-2");
+        work("orders-1 billing", "orders-2 billing");
+        fail("orders-1 billing", "orders-2 billing");
+        pass(3);
+        routes.clear();
+        work("orders-1 billing");
+        pass(20);
+
+        assertThat(diagnose()).isEmpty();
+    }
+
+    @Test
     void anOpenCircuitBreakerDoesNotHideItsService() {
         work("shop-1 orders", "orders-1 tax");
         fail("shop-1 orders", "orders-1 tax");

@@ -77,7 +77,7 @@ final class IncidentRun {
                     requireNone(it -> it.affectsCalls() && !it.kind().isAboutCalls());
                     score(
                             Budget.FALSE_ALARM,
-                            all -> all.stream().noneMatch(it -> it.kind().isAboutCalls()));
+                            all -> all.stream().noneMatch(statements::isStatistical));
                 });
         shop.find(Shop.OPTIONAL)
                 .ifPresent(

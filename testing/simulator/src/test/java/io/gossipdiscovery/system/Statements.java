@@ -1,6 +1,7 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.system.Incident.Kind;
 import io.gossipdiscovery.system.Pod.Attempt;
 
@@ -31,7 +32,7 @@ final class Statements {
      * the shares of calls.
      */
     Optional<String> refute(Problem problem) {
-        if (!problem.kind().isAboutCalls()
+        if (!isStatistical(problem)
                 && shop.incidents.stream().noneMatch(it -> explains(it, problem))) {
             return Optional.of("no fault explains it");
         }
@@ -56,6 +57,13 @@ final class Statements {
                                 it ->
                                         Math.abs(since.toEpochMilli() - it.began.toMillis())
                                                 <= 60_000);
+    }
+
+    /** The usual failures can cause these entries by chance, so they have a {@link Budget}. */
+    boolean isStatistical(Problem problem) {
+        return problem.kind().isAboutCalls()
+                || problem.kind() == ProblemKind.INSTANCES_AVOIDED
+                        && problem.detail().contains("than");
     }
 
     private boolean explains(Incident fault, Problem problem) {
