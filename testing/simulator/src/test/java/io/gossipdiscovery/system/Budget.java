@@ -6,9 +6,9 @@ package io.gossipdiscovery.system;
  */
 enum Budget {
     TOTAL_FAULT("all calls to a busy service fail or hang, and it is not named within 15 s", 0.05),
-    SOME_ERRORS("a fifth of them fail, and it is not named within 60 s", 0.05),
-    DECLINED("all are declined, and it is not named within 60 s", 0.05),
-    SLOW("they are slow, and it is not named within 60 s", 0.05),
+    PARTIAL_FAULT(
+            "a fifth of them fail, or all are declined or slow, and it is not named within 60 s",
+            0.05),
     FIRST_ENTRY("after a minute of one such fault, the first entry names somebody else", 0.15),
     BROKEN_CALLER("the same for a broken caller, while other calls succeed", 0.15),
     ANY_OUTAGE(

@@ -46,7 +46,7 @@ class GeneratedIncidentsTest {
                         Sabotage.NAMES_THE_NEXT_SERVICE_UP,
                         Budget.FIRST_ENTRY,
                         Sabotage.IGNORES_MILD_FAULTS,
-                        Budget.SLOW,
+                        Budget.PARTIAL_FAULT,
                         Sabotage.INFLATES_COUNTS,
                         Budget.WRONG_FIGURE,
                         Sabotage.IS_TWO_MINUTES_LATE,

@@ -164,9 +164,7 @@ final class IncidentRun {
     private static @Nullable Budget budgetOf(Kind kind) {
         return switch (kind) {
             case ERRORS, HANGS -> Budget.TOTAL_FAULT;
-            case SOME_ERRORS -> Budget.SOME_ERRORS;
-            case DECLINES -> Budget.DECLINED;
-            case SLOW, SLOWER -> Budget.SLOW;
+            case SOME_ERRORS, DECLINES, SLOW, SLOWER -> Budget.PARTIAL_FAULT;
             default -> null;
         };
     }
