@@ -48,7 +48,12 @@ final class ClientExceptions {
 
     /** What HTTP clients throw if a connection closes before the response arrives. */
     private static final Set<String> CLOSED_WITHOUT_RESPONSE =
-            Set.of("NoHttpResponseException", "PrematureCloseException", "NativeIoException");
+            Set.of(
+                    "NoHttpResponseException",
+                    "ConnectionClosedException",
+                    "RequestNotExecutedException",
+                    "PrematureCloseException",
+                    "NativeIoException");
 
     /**
      * The exceptions with which Tomcat, Jetty, Spring MVC and Reactor Netty report that the client
@@ -136,6 +141,19 @@ final class ClientExceptions {
                         .flatMap(it -> Arrays.stream(it.getStackTrace()))
                         .anyMatch(
                                 frame -> frame.getClassName().endsWith("HttpResponseInputStream"));
+    }
+
+    /**
+     * Returns whether Reactor Netty or Jetty found the connection closed when it wrote the request.
+     * Their servers throw the same exceptions for an aborted upload, so the result is valid only
+     * for a request without a body.
+     */
+    static boolean isClosedWhileSending(
+            Throwable exception, ServiceInstance called, boolean isGateway) {
+        List<Throwable> causes = causes(exception);
+        return isAbout(called, exception, isGateway)
+                && causes.stream().noneMatch(ClientExceptions::hasStoppedWaiting)
+                && causes.stream().anyMatch(it -> name(it).matches("(Aborted|Eof)Exception"));
     }
 
     private static boolean isFromTransport(Throwable cause) {

@@ -39,7 +39,8 @@ record Retry(Target failed, boolean wasConnected, Predicate<Target> destinations
         if (Thread.currentThread().isInterrupted()) {
             return null;
         }
-        if (failure == ConnectionFailure.BROKEN) {
+        if (failure == ConnectionFailure.BROKEN
+                || ClientExceptions.isClosedWhileSending(exception, called, isGateway)) {
             return ClientExceptions.isFromHandlingTheResponse(exception)
                     ? null
                     : new Retry(failed, true, next -> !next.equals(failed));

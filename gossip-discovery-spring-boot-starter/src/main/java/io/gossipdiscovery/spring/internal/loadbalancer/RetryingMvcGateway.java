@@ -47,7 +47,7 @@ public final class RetryingMvcGateway implements ProxyExchange {
             return sender.exchange(request);
         } catch (RuntimeException e) {
             Retry retry = first == null ? null : first.retryAfter(e, request.getHeaders());
-            if (first == null || retry == null) {
+            if (first == null || retry == null || retry.wasConnected() && hasRetryFilter()) {
                 throw e;
             }
             first.reporter().failed(first.request(), e);
@@ -57,6 +57,15 @@ public final class RetryingMvcGateway implements ProxyExchange {
             }
             return resend(request, url, first, next);
         }
+    }
+
+    /** A route does not list its filters, and the Retry filter sets no attribute. */
+    private static boolean hasRetryFilter() {
+        return StackWalker.getInstance()
+                .walk(
+                        frames ->
+                                frames.anyMatch(
+                                        it -> it.getClassName().endsWith("RetryFilterFunctions")));
     }
 
     private ServerResponse resend(

@@ -24,6 +24,7 @@ import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalanc
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
 import org.springframework.cloud.gateway.filter.NettyRoutingFilter;
+import org.springframework.cloud.gateway.route.Route;
 import org.springframework.cloud.gateway.support.ServerWebExchangeUtils;
 import org.springframework.core.NativeDetector;
 import org.springframework.core.io.buffer.DataBuffer;
@@ -89,7 +90,9 @@ public final class RetryingWebFluxGateway implements BeanPostProcessor {
                 .onErrorResume(
                         e -> {
                             Retry retry = first.retryAfter(e, request.getHeaders());
-                            if (retry == null || !request.mayRepeat(retry)) {
+                            if (retry == null
+                                    || !request.mayRepeat(retry)
+                                    || retry.wasConnected() && hasRetryFilter(exchange)) {
                                 return Mono.error(e);
                             }
                             first.reporter().failed(first.request(), e);
@@ -103,6 +106,12 @@ public final class RetryingWebFluxGateway implements BeanPostProcessor {
                                                             moveTo(next, first, exchange), END));
                         })
                 .then(Mono.defer(() -> chain.filter(exchange)));
+    }
+
+    /** The Retry filter is anonymous and may be wrapped, so only its description identifies it. */
+    private static boolean hasRetryFilter(ServerWebExchange exchange) {
+        Route route = exchange.getRequiredAttribute(ServerWebExchangeUtils.GATEWAY_ROUTE_ATTR);
+        return route.getFilters().toString().contains("[Retry ");
     }
 
     private static Mono<ServiceInstance> chooseAgain(Attempt first) {
