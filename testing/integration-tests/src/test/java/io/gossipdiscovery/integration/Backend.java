@@ -38,6 +38,7 @@ final class Backend implements AutoCloseable {
     private final List<Socket> hanging = new CopyOnWriteArrayList<>();
     private volatile String status = "200 OK";
     private volatile boolean dies;
+    private volatile String lastWords;
     private volatile boolean hangs;
     private volatile Thread acceptor;
 
@@ -74,6 +75,11 @@ final class Backend implements AutoCloseable {
     /** Sets the status of all answers, such as {@code 404 Not Found}. */
     void answerWith(String status) {
         this.status = status;
+    }
+
+    /** Closes each connection after its request has arrived, and after sending this text. */
+    void hangUpAfter(String text) {
+        lastWords = text;
     }
 
     void neverAnswer() {
@@ -153,6 +159,10 @@ final class Backend implements AutoCloseable {
                 Arrival arrival = read((char) first + line(in), in);
                 boolean waits = hangs && hanging.add(connection);
                 arrivals.add(arrival);
+                if (lastWords != null) {
+                    connection.getOutputStream().write(lastWords.getBytes(ISO_8859_1));
+                    return;
+                }
                 if (dies) {
                     die();
                 }

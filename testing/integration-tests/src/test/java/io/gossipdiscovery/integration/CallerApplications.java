@@ -15,6 +15,7 @@ import org.springframework.cloud.gateway.route.RouteLocator;
 import org.springframework.cloud.gateway.route.builder.RouteLocatorBuilder;
 import org.springframework.cloud.gateway.server.mvc.filter.BeforeFilterFunctions;
 import org.springframework.cloud.gateway.server.mvc.filter.LoadBalancerFilterFunctions;
+import org.springframework.cloud.gateway.server.mvc.filter.RetryFilterFunctions;
 import org.springframework.cloud.gateway.server.mvc.handler.GatewayRouterFunctions;
 import org.springframework.cloud.gateway.server.mvc.handler.HandlerFunctions;
 import org.springframework.context.annotation.Bean;
@@ -34,6 +35,7 @@ import reactor.core.publisher.Mono;
 import reactor.netty.http.client.HttpClient;
 
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
@@ -63,8 +65,8 @@ final class CallerApplications {
     @Configuration(proxyBeanMethods = false)
     @Import(Common.class)
     static class Servlet {
-        /** What the gateway sends the next request with. */
-        volatile ClientHttpRequestFactory library;
+        /** What the gateway sends a request with, by the query of the request. */
+        final Map<String, ClientHttpRequestFactory> libraries = new ConcurrentHashMap<>();
 
         @Bean
         @LoadBalanced
@@ -76,7 +78,9 @@ final class CallerApplications {
         @Primary
         RestClient.Builder ofTheGateway() {
             return RestClient.builder()
-                    .requestFactory((uri, method) -> library.createRequest(uri, method));
+                    .requestFactory(
+                            (uri, method) ->
+                                    libraries.get(uri.getQuery()).createRequest(uri, method));
         }
 
         @Bean
@@ -90,6 +94,15 @@ final class CallerApplications {
         @LoadBalanced
         WebClient.Builder webClientBuilder() {
             return WebClient.builder();
+        }
+
+        @Bean
+        RouterFunction<ServerResponse> routeWithRetryFilter() {
+            return GatewayRouterFunctions.route("retry")
+                    .route(RequestPredicates.path("/retry"), HandlerFunctions.http())
+                    .filter(RetryFilterFunctions.retry(2))
+                    .filter(LoadBalancerFilterFunctions.lb(SERVICE))
+                    .build();
         }
 
         @Bean
@@ -149,6 +162,7 @@ final class CallerApplications {
                                                                                         modify))
                                                         .uri(uri));
                             });
+            routes.route(r -> r.path("/retry").filters(f -> f.retry(2)).uri("lb://" + SERVICE));
             return routes.build();
         }
 

@@ -8,6 +8,7 @@ import feign.Request;
 import feign.Response;
 import feign.hc5.ApacheHttp5Client;
 
+import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.integration.CallerApplications.Reactive;
 import io.gossipdiscovery.integration.CallerApplications.Servlet;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
@@ -37,6 +38,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,6 +69,8 @@ final class Callers implements AutoCloseable {
     private final Applications reactiveCluster = new Applications();
     private final ConfigurableApplicationContext servlet;
     private final ConfigurableApplicationContext reactive;
+    private final Duration connectTimeout;
+    private final Duration readTimeout;
 
     /** Sends a request, and returns the status of the response. An empty body means none. */
     interface Send {
@@ -104,12 +108,26 @@ final class Callers implements AutoCloseable {
     }
 
     Callers(String... properties) {
+        this(LIMIT, LIMIT, properties);
+    }
+
+    /** Returns callers with the timeouts that the README recommends. */
+    static Callers withTimeouts(String... properties) {
+        return new Callers(Duration.ofSeconds(1), Duration.ofSeconds(5), properties);
+    }
+
+    private Callers(Duration connectTimeout, Duration readTimeout, String... properties) {
+        this.connectTimeout = connectTimeout;
+        this.readTimeout = readTimeout;
         List<String> all = new ArrayList<>(List.of(properties));
         all.add("gossip.discovery.load-balancer.ejection-time=1m");
         all.add("logging.level.root=off");
         servlet = servletCluster.start("servlet", Servlet.class, all.toArray(String[]::new));
         all.add("spring.cloud.gateway.server.webflux.enabled=true");
         all.add("spring.cloud.gateway.server.webflux.httpclient.ssl.ssl-bundle=trusted");
+        String httpClient = "spring.cloud.gateway.server.webflux.httpclient.";
+        all.add(httpClient + "connect-timeout=" + connectTimeout.toMillis());
+        all.add(httpClient + "response-timeout=" + readTimeout);
         reactive =
                 reactiveCluster.start(
                         WebApplicationType.REACTIVE,
@@ -123,8 +141,14 @@ final class Callers implements AutoCloseable {
                 "Apache",
                 new ApacheHttp5Client(
                         new HttpComponentsHttpClientBuilder().build(ClientSettings.APACHE)));
-        addGateway("WebFlux gateway", reactive, "", () -> {});
-        addGateway("WebFlux gateway that modifies the body", reactive, "/modify", () -> {});
+        addGateway("WebFlux gateway", reactive, "", "item=1");
+        addGateway("WebFlux gateway that modifies the body", reactive, "/modify", "item=1");
+    }
+
+    List<GossipDiscovery> nodes() {
+        return Stream.of(servlet, reactive)
+                .map(it -> it.getBean(GossipNode.class).discovery())
+                .toList();
     }
 
     @Override
@@ -145,14 +169,18 @@ final class Callers implements AutoCloseable {
                         .withHttpClientCustomizer(CallerApplications::withHostsFile));
         libraries.forEach(
                 (name, builder) -> {
-                    ClientHttpRequestFactory library = builder.build(ClientSettings.BLOCKING);
+                    ClientHttpRequestFactory library =
+                            builder.build(
+                                    ClientSettings.BLOCKING.withTimeouts(
+                                            connectTimeout, readTimeout));
                     RestClient.Builder client =
                             servlet.getBean("balanced", RestClient.Builder.class);
                     addRestClient("RestClient on " + name, client.clone().requestFactory(library));
                     addMvcGateway("on " + name, "", library);
                 });
         ClientHttpRequestFactory jdk =
-                ClientHttpRequestFactoryBuilder.jdk().build(ClientSettings.BLOCKING);
+                ClientHttpRequestFactoryBuilder.jdk()
+                        .build(ClientSettings.BLOCKING.withTimeouts(connectTimeout, readTimeout));
         addRestClient("RestTemplate", restTemplate(jdk));
         addMvcGateway("that modifies the body", "/modify", jdk);
         addMvcGateway(
@@ -176,16 +204,15 @@ final class Callers implements AutoCloseable {
     }
 
     private void addWebClients() {
-        addWebClient("JDK", ClientHttpConnectorBuilder.jdk().build(ClientSettings.REACTIVE));
-        addWebClient(
-                "Apache",
-                ClientHttpConnectorBuilder.httpComponents().build(ClientSettings.REACTIVE));
-        addWebClient("Jetty", ClientHttpConnectorBuilder.jetty().build(ClientSettings.REACTIVE));
+        var settings = ClientSettings.REACTIVE.withTimeouts(connectTimeout, readTimeout);
+        addWebClient("JDK", ClientHttpConnectorBuilder.jdk().build(settings));
+        addWebClient("Apache", ClientHttpConnectorBuilder.httpComponents().build(settings));
+        addWebClient("Jetty", ClientHttpConnectorBuilder.jetty().build(settings));
         addWebClient(
                 "Reactor",
                 ClientHttpConnectorBuilder.reactor()
                         .withHttpClientCustomizer(CallerApplications::withHostsFile)
-                        .build(ClientSettings.REACTIVE));
+                        .build(settings));
     }
 
     private void addWebClient(String name, ClientHttpConnector library) {
@@ -239,7 +266,10 @@ final class Callers implements AutoCloseable {
                                     body.isEmpty() ? null : body.getBytes(StandardCharsets.UTF_8),
                                     StandardCharsets.UTF_8,
                                     null);
-                    try (Response response = client.execute(request, new Request.Options())) {
+                    try (Response response =
+                            client.execute(
+                                    request,
+                                    new Request.Options(connectTimeout, readTimeout, true))) {
                         return response.status();
                     }
                 };
@@ -248,17 +278,17 @@ final class Callers implements AutoCloseable {
 
     private void addMvcGateway(String name, String path, ClientHttpRequestFactory library) {
         Servlet application = servlet.getBean(Servlet.class);
-        addGateway("WebMVC gateway " + name, servlet, path, () -> application.library = library);
+        String query = "item=" + application.libraries.size();
+        application.libraries.put(query, library);
+        addGateway("WebMVC gateway " + name, servlet, path, query);
     }
 
     private void addGateway(
-            String name, ConfigurableApplicationContext gateway, String path, Runnable prepare) {
+            String name, ConfigurableApplicationContext gateway, String path, String query) {
         String port = Applications.port(gateway);
         Send send =
-                (scheme, method, body) -> {
-                    prepare.run();
-                    return Http.send(port, "/" + scheme + path + "?item=1", method, body);
-                };
+                (scheme, method, body) ->
+                        Http.send(port, "/" + scheme + path + "?" + query, method, body);
         byName.put(name, new Caller(gateway, send));
     }
 

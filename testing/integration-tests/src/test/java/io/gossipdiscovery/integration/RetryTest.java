@@ -243,6 +243,86 @@ class RetryTest {
                 .allMatch(it -> it.headers().contains("cookie: sc-lb-instance-id=2"));
     }
 
+    @ParameterizedTest
+    @MethodSource("clients")
+    void aGetWhoseConnectionBreaksGoesToAnotherInstance(String client) throws IOException {
+        Caller caller = resending.byName.get(client);
+        Backend broken = hangingUpAfter("");
+        Backend healthy = add(Backend.plain());
+        register(caller, instance(1, broken), instance(2, healthy));
+
+        assertThat(caller.succeeds("http", "GET", "")).isTrue();
+        assertThat(caller.succeeds("http", "GET", "")).isTrue();
+
+        assertThat(broken.arrivals).isNotEmpty();
+        assertThat(healthy.arrivals).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    void aGetIsNotRepeatedAfterAPartOfItsResponse(String client) throws IOException {
+        Caller caller = resending.byName.get(client);
+        String part = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nfffff\r\n" + BODY;
+
+        assertThat(runsIfBothHangUp(caller, "http", "GET", "", part)).isOne();
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    void aPostWhoseConnectionBreaksRunsOnce(String client) throws IOException {
+        assertThat(runsIfBothHangUp(resending.byName.get(client), "http", "POST", "order", ""))
+                .isOne();
+    }
+
+    /** The guide warns of the case in which it does. */
+    @ParameterizedTest
+    @CsvSource({
+        "RestClient on Apache, http, false",
+        "RestTemplate, http, false",
+        "Feign on Apache, http, false",
+        "WebClient on Reactor, http, true",
+        "WebFlux gateway, retry, false",
+        "WebMVC gateway on Reactor, retry, false"
+    })
+    void springsRetryMayRepeatAPost(String client, String route, boolean repeats)
+            throws IOException {
+        int runs = runsIfBothHangUp(retrying.byName.get(client), route, "POST", "", "");
+
+        assertThat(runs).isPositive();
+        assertThat(runs > 1).as("%d runs", runs).isEqualTo(repeats);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RestClient on Reactor", "WebClient on Reactor"})
+    void springsRetryReplacesTheBuiltInOne(String client) throws IOException {
+        assertThat(runsIfBothHangUp(retrying.byName.get(client), "http", "GET", "", ""))
+                .isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({WEBFLUX_GATEWAY, "WebMVC gateway on Reactor"})
+    void theRequestsOfARetryFilterAreNotMultiplied(String client) throws IOException {
+        assertThat(runsIfBothHangUp(resending.byName.get(client), "retry", "GET", "", ""))
+                .isEqualTo(runsIfBothHangUp(control.byName.get(client), "retry", "GET", "", ""));
+    }
+
+    /** Returns how often one call arrives at two instances that hang up after the given text. */
+    private int runsIfBothHangUp(
+            Caller caller, String route, String method, String body, String text)
+            throws IOException {
+        Backend first = hangingUpAfter(text);
+        Backend second = hangingUpAfter(text);
+        register(caller, instance(1, first), instance(2, second));
+        caller.succeeds(route, method, body);
+        return first.arrivals.size() + second.arrivals.size();
+    }
+
+    private Backend hangingUpAfter(String text) throws IOException {
+        Backend backend = add(Backend.plain());
+        backend.hangUpAfter(text);
+        return backend;
+    }
+
     Stream<String> clients() {
         return resending.byName.keySet().stream();
     }

@@ -1,0 +1,178 @@
+package io.gossipdiscovery.integration;
+
+import static io.gossipdiscovery.integration.Callers.SERVICE;
+import static io.gossipdiscovery.integration.Http.LIMIT;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.gossipdiscovery.GossipConfig;
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.processes.ChildProcess;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * One of three real processes is lost while all clients and gateways call them. The scenario runs
+ * in another JVM, which has a network namespace of its own.
+ */
+@Tag("release")
+class LostInstanceTest {
+    private static final List<String> UNSHARE = List.of("unshare", "--net", "--map-root-user");
+    private static final String DROP =
+            """
+    table ip cut {
+        chain input {
+            type filter hook input priority 0;
+            ip saddr %1$s drop
+            ip daddr %1$s drop
+        }
+    }
+    """;
+
+    enum Fault {
+        KILLED,
+        FROZEN,
+        CUT_OFF
+    }
+
+    @Test
+    void noGetFailsAndNoPostRunsTwice() {
+        assumeTrue(
+                List.of("unshare", "ip", "nft").stream()
+                        .allMatch(it -> ChildProcess.find(it).isPresent()),
+                "needs unshare, ip and nft");
+        List<String> command = new ArrayList<>(UNSHARE);
+        command.addAll(java(Scenario.class));
+
+        ChildProcess.Result result = ChildProcess.run("", command);
+
+        System.out.println(result.output());
+        assertThat(result.exitCode()).as(result.output()).isZero();
+    }
+
+    private static List<String> java(Class<?> main, String... arguments) {
+        List<String> all =
+                new ArrayList<>(
+                        List.of(
+                                "-Xmx400m",
+                                "-Dspring.devtools.restart.enabled=false",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                main.getName()));
+        all.addAll(List.of(arguments));
+        return ChildProcess.jvm(all).command();
+    }
+
+    static final class Scenario {
+        private final String seed =
+                GossipDiscovery.start(GossipConfig.builder().bind("127.0.0.1", 0).build())
+                        .self()
+                        .address()
+                        .toString();
+        private final Callers callers =
+                Callers.withTimeouts(
+                        "gossip.discovery.cluster=default", "gossip.discovery.seeds=" + seed);
+        private final ExecutorService threads = Executors.newCachedThreadPool();
+        private final Queue<String> posts = new ConcurrentLinkedQueue<>();
+        private final Queue<String> failures = new ConcurrentLinkedQueue<>();
+
+        public static void main(String[] arguments) {
+            try {
+                ChildProcess.runOrFail(
+                        "", List.of(ChildProcess.tool("ip"), "link", "set", "lo", "up"));
+                Scenario scenario = new Scenario();
+                scenario.start("127.0.1.1", new Semaphore(0));
+                scenario.start("127.0.1.2", new Semaphore(0));
+                for (Fault fault : Fault.values()) {
+                    scenario.loseAThirdInstance(fault);
+                }
+                System.exit(0);
+            } catch (Exception | AssertionError e) {
+                e.printStackTrace();
+                System.exit(1);
+            }
+        }
+
+        private void loseAThirdInstance(Fault fault) throws InterruptedException {
+            String host = "127.0.2." + (fault.ordinal() + 1);
+            Semaphore gets = new Semaphore(0);
+            try (ChildProcess victim = start(host, gets)) {
+                callWithEach().join(); // loads classes, and opens connections
+                callWithEach().join();
+                failures.clear();
+                gets.drainPermits();
+
+                CompletableFuture<Void> running = callWithEach();
+                assertThat(gets.tryAcquire(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+                switch (fault) {
+                    case KILLED -> victim.kill();
+                    case FROZEN -> victim.freeze();
+                    case CUT_OFF ->
+                            ChildProcess.runOrFail(
+                                    DROP.formatted(host),
+                                    List.of(ChildProcess.tool("nft"), "-f", "-"));
+                }
+                CompletableFuture.allOf(running, callWithEach()).join();
+                callWithEach().join();
+            }
+            System.out.println(fault + ": " + failures.size() + " calls failed: " + failures);
+            assertThat(failures).noneMatch(it -> it.startsWith("GET"));
+            assertThat(posts).isNotEmpty().doesNotHaveDuplicates();
+        }
+
+        private ChildProcess start(String host, Semaphore gets) {
+            ChildProcess process =
+                    ChildProcess.start(
+                            java(StoreProcess.class, host, seed),
+                            line -> {
+                                if (line.startsWith("POST ")) {
+                                    posts.add(line);
+                                } else if (line.startsWith("GET ")) {
+                                    gets.release();
+                                }
+                            });
+            for (GossipDiscovery node : callers.nodes()) {
+                await().atMost(LIMIT)
+                        .until(
+                                () ->
+                                        node.select(SERVICE).instances().stream()
+                                                .anyMatch(it -> it.host().equals(host)));
+            }
+            return process;
+        }
+
+        private CompletableFuture<Void> callWithEach() {
+            List<CompletableFuture<Void>> calls = new ArrayList<>();
+            for (String client : callers.byName.keySet()) {
+                for (String method : List.of("GET", "GET", "GET", "POST")) {
+                    calls.add(CompletableFuture.runAsync(() -> call(client, method), threads));
+                }
+            }
+            return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new));
+        }
+
+        private void call(String client, String method) {
+            String body = method.equals("POST") ? UUID.randomUUID().toString() : "";
+            try {
+                assertThat(callers.byName.get(client).send().send("http", method, body))
+                        .isEqualTo(200);
+            } catch (Exception | AssertionError e) {
+                failures.add(method + " of " + client + ": " + e);
+            }
+        }
+    }
+}
