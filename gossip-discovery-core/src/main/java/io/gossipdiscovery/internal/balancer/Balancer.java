@@ -152,8 +152,12 @@ public final class Balancer<T> {
         // A call that is cancelled long before a response is due has not timed out. For example,
         // Mono.zip cancels its other calls as soon as one fails.
         boolean isEarly = failure == null && record.group.isEarly(nowNanos - call.startNanos);
-        Outcome outcome = isEarly && reported == Outcome.TIMEOUT ? Outcome.ABANDONED : reported;
-        count(call, outcome, failure, nowNanos);
+        Outcome outcome = reported;
+        if (reported == Outcome.CANCELLED || reported == Outcome.TIMEOUT) {
+            outcome = isEarly ? Outcome.ABANDONED : Outcome.TIMEOUT;
+        }
+        // An early timeout says nothing about the instance, but the call has failed all the same.
+        count(call, reported == Outcome.TIMEOUT ? reported : outcome, failure, nowNanos);
         if (!record.isGone) {
             boolean wasOutlier = record.detector.isOutlier();
             record.end(call, outcome, nowNanos);

@@ -12,8 +12,14 @@ public enum Outcome {
     DECLINED,
     /** The instance has answered with an error such as HTTP status 500, or the call broke off. */
     ERROR,
-    /** The caller has stopped waiting, because of a timeout or a time limiter. */
+    /** The caller has stopped waiting, because of a timeout. */
     TIMEOUT,
+
+    /**
+     * The call was cancelled, probably by a time limiter. It counts as a {@link #TIMEOUT}, or as
+     * {@link #ABANDONED} if no response was due yet.
+     */
+    CANCELLED,
     /**
      * The calling application cancelled the call for its own reasons, for example because its own
      * client disconnected. It causes no failover.
@@ -38,6 +44,6 @@ public enum Outcome {
     }
 
     public boolean isUnanswered() {
-        return this == TIMEOUT || this == ABANDONED;
+        return this == TIMEOUT || this == CANCELLED || this == ABANDONED;
     }
 }

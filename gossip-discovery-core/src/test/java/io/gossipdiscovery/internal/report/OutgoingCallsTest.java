@@ -79,6 +79,17 @@ class OutgoingCallsTest {
     }
 
     @Test
+    void aShortTimeoutIsAnErrorButAnEarlyCancellationIsNot() {
+        Balancer<String> stock = add("stock", "a");
+        call(stock, "a", Outcome.SUCCESS, 10);
+
+        stock.start("a", now).end(Outcome.CANCELLED, now + SECOND / 10);
+        assertThat(sum(report().services().get(0)).errors()).isZero();
+        stock.start("a", now).end(Outcome.TIMEOUT, now + SECOND / 10);
+        assertThat(sum(report().services().get(0)).errors()).isOne();
+    }
+
+    @Test
     void anEjectionIsReportedOnceACheckHasConfirmedItAndWhileCallsGoOn() {
         Balancer<String> stock = add("stock", "a", "b");
         stock.start("a", now).end(ConnectionFailure.REFUSED, now);

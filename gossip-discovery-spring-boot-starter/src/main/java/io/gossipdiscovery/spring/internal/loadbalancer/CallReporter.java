@@ -193,7 +193,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         service.answeredBy(outcome.isUnanswered() ? null : call.instance());
         if (outcome == Outcome.SUCCESS) {
             fallbackCheck.succeeded(service);
-        } else if (outcome == Outcome.TIMEOUT) {
+        } else if (outcome == Outcome.TIMEOUT || outcome == Outcome.CANCELLED) {
             log.timedOut(ServiceBalancer.targetOf(call.instance()), now);
         }
         log.update();

@@ -26,7 +26,7 @@ public final class IncomingRequest {
      */
     static Outcome outcomeOfCancellation(ContextView context) {
         IncomingRequest request = context.getOrDefault(IncomingRequest.class, null);
-        return request != null && request.hasHungUp ? Outcome.ABANDONED : Outcome.TIMEOUT;
+        return request != null && request.hasHungUp ? Outcome.ABANDONED : Outcome.CANCELLED;
     }
 
     /**

@@ -20,6 +20,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.client.RestClient;
 
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.stream.IntStream;
 
 /** Meters of the node, over HTTP. */
@@ -117,7 +118,7 @@ class MetersTest {
             node.add(new NamedBalancer(marker, newBalancer()));
             await().atMost(LIMIT).until(() -> get(shop, "prometheus").contains(marker));
             long now = System.nanoTime();
-            for (Outcome outcome : Outcome.values()) {
+            for (Outcome outcome : EnumSet.complementOf(EnumSet.of(Outcome.CANCELLED))) {
                 balancer.start("10.0.0.1", now).end(outcome, now);
             }
             balancer.foundNoInstance(now);
