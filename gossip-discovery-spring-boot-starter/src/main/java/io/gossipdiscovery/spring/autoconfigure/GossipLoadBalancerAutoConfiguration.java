@@ -40,8 +40,8 @@ import org.springframework.context.annotation.Bean;
 public final class GossipLoadBalancerAutoConfiguration {
 
     /**
-     * Lets HTTP clients retry a GET, HEAD or OPTIONS request on another instance if they cannot
-     * connect.
+     * Lets HTTP clients retry a GET, HEAD or OPTIONS request on another instance if their instance
+     * has gone.
      */
     @Bean("gossip.clientRetry")
     @ConditionalOnMissingBean

@@ -216,7 +216,11 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
             clientRetry.allow(exception, retryAfter(exception, called, isGateway, started.catalog));
         }
         if (failure == null || isFromRedirect) {
-            end(call, ClientExceptions.outcomeOf(exception));
+            Outcome outcome = ClientExceptions.outcomeOf(exception);
+            boolean isCancelled =
+                    outcome == Outcome.TIMEOUT
+                            && !ClientExceptions.isReadTimeout(exception, called, isGateway);
+            end(call, isCancelled ? Outcome.CANCELLED : outcome);
             return;
         }
         long now = System.nanoTime();

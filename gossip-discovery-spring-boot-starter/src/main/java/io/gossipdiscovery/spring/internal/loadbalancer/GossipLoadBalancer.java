@@ -43,8 +43,8 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
 
     /**
      * The application's chain of instance suppliers, which applies rules such as hints and sticky
-     * sessions. Spring's outer suppliers for retries, caching and zone preference are stripped off,
-     * because the {@link Balancer} does their work.
+     * sessions. Spring's outer suppliers for retries and zone preference are stripped off, because
+     * the {@link Balancer} does their work, and so is a cache with only discovery behind it.
      */
     private final ServiceInstanceListSupplier rules;
 
@@ -94,7 +94,10 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
         }
         // The application's own suppliers may be expensive, so they keep a cache.
         this.rules =
-                isCached && inner.getClass() != DiscoveryClientServiceInstanceListSupplier.class
+                isCached
+                                && !lookup.cacheTime.isZero()
+                                && inner.getClass()
+                                        != DiscoveryClientServiceInstanceListSupplier.class
                         ? new CachingServiceInstanceListSupplier(inner, lookup.cache)
                         : inner;
     }

@@ -51,7 +51,7 @@ public final class InstanceLookup {
     final ServiceBalancer service;
     private final GossipDiscoveryClient gossip;
     private final @Nullable RegistryMerger merger;
-    private final Duration cacheTime;
+    final Duration cacheTime;
 
     private final ThreadLocal<Run> current = new ThreadLocal<>();
 

@@ -52,14 +52,16 @@ public final class LoadBalancerDefaults implements EnvironmentPostProcessor, Ord
 
     /**
      * Returns the time to live that Spring Cloud LoadBalancer's cache would have if this class had
-     * not disabled it. Returns zero if the application enables or disables that cache explicitly.
+     * not disabled it. Returns zero if the application disables that cache explicitly.
      */
     public static Duration replacedCacheTime(Environment environment) {
         ConfigurationPropertyName name = ConfigurationPropertyName.of(CACHE);
         for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
             if (source.getConfigurationProperty(name) != null) {
-                return source.getUnderlyingSource() instanceof PropertySource<?> it
-                                && it.getName().equals(SOURCE)
+                boolean isOurs =
+                        source.getUnderlyingSource() instanceof PropertySource<?> it
+                                && it.getName().equals(SOURCE);
+                return isOurs || isTrue(environment, CACHE)
                         ? Binder.get(environment)
                                 .bind("spring.cloud.loadbalancer.cache.ttl", Duration.class)
                                 .orElse(DEFAULT_CACHE_TIME)
@@ -69,7 +71,7 @@ public final class LoadBalancerDefaults implements EnvironmentPostProcessor, Ord
         return Duration.ZERO;
     }
 
-    private static boolean isTrue(ConfigurableEnvironment environment, String property) {
+    private static boolean isTrue(Environment environment, String property) {
         return environment.getProperty(property, Boolean.class, true);
     }
 
