@@ -4,8 +4,8 @@ import io.gossipdiscovery.annotation.UnstableApi;
 
 /**
  * What a node knows about an instance, and so why the instance gets calls or none. Later versions
- * may add states. Those that exist only for external instances and for sites, which are previews,
- * may also change.
+ * may add states. Those that exist only for external instances and for sites, which are
+ * experimental, may also change.
  *
  * <p>An entry of the catalog has one of the states up to {@link #UNREACHABLE}. The others depend on
  * who asks: only a {@link Selection}, or the Actuator endpoint of an application, reports them.

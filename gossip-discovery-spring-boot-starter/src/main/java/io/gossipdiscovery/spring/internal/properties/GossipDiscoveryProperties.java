@@ -34,7 +34,7 @@ import java.util.Map;
  * @param region Region in which this application runs. Callers see it as metadata 'region'.
  * @param zone Availability zone in which this application runs. Callers see it as metadata 'zone'.
  * @param lane Lane in which this application runs, such as 'pr-42'. It then gets only the requests
- *     that are marked for that lane. Lanes are a preview.
+ *     that are marked for that lane. Lanes are experimental.
  * @param laneServices Further services under test in this application's lane. Its calls, and those
  *     that they cause, fail instead of reaching a shared instance of these services.
  * @param serviceName Name under which callers find this application. Default is
