@@ -140,6 +140,20 @@ class ChangePublisherTest {
         awaitHeartbeats(3);
     }
 
+    @Test
+    void heartbeatsGoOnWithoutAChange() {
+        try (var frequent =
+                new ChangePublisher(
+                        single.node, this::receive, Router.create(), Duration.ofMillis(5))) {
+            frequent.start();
+            try {
+                await().atMost(LIMIT).until(() -> heartbeats().size() > 10);
+            } finally {
+                frequent.stop();
+            }
+        }
+    }
+
     private void awaitHeartbeats(int count) {
         await().atMost(LIMIT).until(() -> heartbeats().size() == count);
     }

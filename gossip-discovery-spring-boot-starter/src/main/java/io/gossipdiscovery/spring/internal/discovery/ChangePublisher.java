@@ -43,8 +43,8 @@ import java.util.stream.Collectors;
  * HeartbeatEvent}, which refreshes the routes of gateways.
  *
  * <p>The listeners of our own events run sequentially on a dedicated thread, so a slow one delays
- * later events. The {@code HeartbeatEvent} is published on other threads, as often as {@link
- * HeartbeatThrottle} allows.
+ * later events. The {@code HeartbeatEvent} is published on other threads, when {@link
+ * HeartbeatThrottle} decides.
  */
 public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
     /** The pause after a heartbeat event. Eureka's client sends its events at this interval. */
@@ -73,6 +73,8 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
      * Creates the bean that publishes cluster changes as Spring events.
      *
      * @param router applies the application's instance filters
+     * @param heartbeatPause the interval of periodic heartbeats, for which a change may have to
+     *     wait. If it is zero, no change waits, and the interval is {@link #HEARTBEAT_PAUSE}
      */
     public ChangePublisher(
             GossipNode node,
@@ -95,14 +97,14 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
                             running::members, current -> membersChanged(self, current), thread));
             subscriptions.add(running.watch(running::catalog, this::catalogChanged, thread));
             ScheduledExecutorService timer = DaemonThreads.named("gossip-heartbeat");
+            boolean mayWait = !heartbeatPause.isZero();
+            long intervalMillis = (mayWait ? heartbeatPause : HEARTBEAT_PAUSE).toMillis();
             HeartbeatThrottle throttle =
                     new HeartbeatThrottle(
                             () -> servicesWithInstances(running.catalog()),
-                            task ->
-                                    timer.schedule(
-                                            task, heartbeatPause.toMillis(), TimeUnit.MILLISECONDS),
+                            task -> timer.schedule(task, intervalMillis, TimeUnit.MILLISECONDS),
                             () -> publish(new HeartbeatEvent(this, heartbeats.incrementAndGet())));
-            subscriptions.add(running.watch(any -> throttle.changed()));
+            subscriptions.add(running.watch(any -> throttle.changed(mayWait)));
             subscriptions.add(timer::shutdownNow);
         }
     }

@@ -25,31 +25,51 @@ class HeartbeatThrottleTest {
                     () -> heartbeats.add(second));
 
     @Test
-    void aRolloutOfAMinuteCausesFourHeartbeats() {
+    void aRolloutCausesNoAdditionalHeartbeats() {
         for (int i = 0; i <= 60; i++) {
-            throttle.changed();
+            throttle.changed(true);
             pass(1);
         }
-        pass(600);
+        pass(60);
 
-        assertThat(heartbeats).containsExactly(0L, 30L, 60L, 90L);
-        assertThat(timers).isEmpty();
+        assertThat(heartbeats).containsExactly(0L, 30L, 60L, 90L, 120L);
+        assertThat(timers).hasSize(1);
     }
 
     @Test
     void onlyAServiceWithoutARouteEndsTheWait() {
-        throttle.changed();
+        throttle.changed(true);
         pass(1);
         services.remove("orders");
-        throttle.changed();
+        throttle.changed(true);
         services.add("orders");
-        throttle.changed();
+        throttle.changed(true);
         pass(1);
         services.add("stock");
-        throttle.changed();
-        pass(600);
+        throttle.changed(true);
+        pass(60);
 
-        assertThat(heartbeats).containsExactly(0L, 2L);
+        assertThat(heartbeats).containsExactly(0L, 2L, 32L, 62L);
+    }
+
+    @Test
+    void aPeriodicHeartbeatDoesNotDelayTheNextChange() {
+        throttle.changed(true);
+        pass(31);
+        throttle.changed(true);
+        pass(30);
+
+        assertThat(heartbeats).containsExactly(0L, 30L, 31L, 61L);
+    }
+
+    @Test
+    void changesThatMayNotWaitGetOneHeartbeatEach() {
+        throttle.changed(false);
+        pass(1);
+        throttle.changed(false);
+        pass(60);
+
+        assertThat(heartbeats).containsExactly(0L, 1L, 31L, 61L);
     }
 
     private void pass(int seconds) {
