@@ -114,8 +114,10 @@ public final class IncomingHeaders {
                                         instanceof IncomingHeaders found
                         ? found
                         : NONE;
-            } catch (IllegalStateException e) {
-                return NONE; // this thread has inherited a request that has already ended
+            } catch (RuntimeException e) {
+                // This thread has inherited a request that has ended. What such a request throws
+                // depends on the server.
+                return NONE;
             }
         }
     }
