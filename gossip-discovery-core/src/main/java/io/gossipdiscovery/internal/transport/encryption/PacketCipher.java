@@ -22,6 +22,7 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
+import javax.crypto.BadPaddingException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 
@@ -174,11 +175,12 @@ public final class PacketCipher {
                     sessionKeys.get(key, sessionOf(encrypted), ownSessions.get(transport));
             ownSessions.put(transport, sessionKey);
             init(encryption, Cipher.ENCRYPT_MODE, sessionKey, transport, encrypted);
-            encryption.doFinal(encrypted, HEADER_BYTES, length, encrypted, HEADER_BYTES);
+            // The provider allocates the output, because some need more room than they fill.
+            return ByteBuffer.wrap(encrypted)
+                    .put(HEADER_BYTES, encryption.doFinal(encrypted, HEADER_BYTES, length));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("Cannot encrypt a packet", e);
         }
-        return ByteBuffer.wrap(encrypted);
     }
 
     /**
@@ -261,10 +263,13 @@ public final class PacketCipher {
                     SessionKey sessionKey = sessionKeys.get(key, sessionOf(encrypted), cached);
                     init(decryption, Cipher.DECRYPT_MODE, sessionKey, transport, encrypted);
                     int length = encrypted.length - HEADER_BYTES;
-                    decryption.doFinal(encrypted, HEADER_BYTES, length, plain, PacketPrefix.BYTES);
+                    byte[] content = decryption.doFinal(encrypted, HEADER_BYTES, length);
+                    ByteBuffer.wrap(plain).put(PacketPrefix.BYTES, content);
                     return sessionKey;
-                } catch (GeneralSecurityException e) {
+                } catch (BadPaddingException e) { // the authentication has failed
                     reason = DropReason.CORRUPT; // another key with the same id may still work
+                } catch (GeneralSecurityException e) {
+                    throw new IllegalStateException("Cannot decrypt a packet", e);
                 }
             }
         }

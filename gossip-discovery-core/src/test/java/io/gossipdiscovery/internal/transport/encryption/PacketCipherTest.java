@@ -2,6 +2,7 @@ package io.gossipdiscovery.internal.transport.encryption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
@@ -17,6 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
+import java.security.Provider;
+import java.security.Security;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -25,6 +28,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
+
+import javax.crypto.Cipher;
 
 class PacketCipherTest {
     private static final String OLD = "A".repeat(43) + "=";
@@ -41,6 +46,31 @@ class PacketCipherTest {
         ByteBuffer encrypted = sender.encrypt(TransportKind.UDP, packet);
         assertThat(encrypted.remaining()).isEqualTo(packet.remaining() + PacketCipher.ADDED_BYTES);
         assertThat(receiver.decrypt(TransportKind.UDP, encrypted)).isEqualTo(packet);
+    }
+
+    @Test
+    void aProviderMayWantLargerBuffers() throws GeneralSecurityException {
+        PacketCipher other = cipherOf(new DemandingProvider());
+
+        assertThat(other.decrypt(TransportKind.UDP, sender.encrypt(TransportKind.UDP, packet)))
+                .isEqualTo(packet);
+        assertThat(receiver.decrypt(TransportKind.UDP, other.encrypt(TransportKind.UDP, packet)))
+                .isEqualTo(packet);
+        assertRejected(DropReason.CORRUPT, other, sender.encrypt(TransportKind.TCP, packet));
+    }
+
+    @Test
+    void anErrorOfTheProviderIsNotBlamedOnThePacket() throws GeneralSecurityException {
+        DemandingProvider provider = new DemandingProvider();
+        PacketCipher other = cipherOf(provider);
+        // Until its first use, a cipher would move on to the next provider.
+        assertRejected(DropReason.CORRUPT, other, sender.encrypt(TransportKind.TCP, packet));
+        provider.isBroken = true;
+        ByteBuffer encrypted = sender.encrypt(TransportKind.UDP, packet);
+
+        assertThatThrownBy(() -> other.decrypt(TransportKind.UDP, encrypted))
+                .isInstanceOf(IllegalStateException.class)
+                .hasRootCauseMessage("The token is full");
     }
 
     @Test
@@ -202,6 +232,18 @@ class PacketCipherTest {
                 .isInstanceOfSatisfying(
                         InvalidPacketException.class,
                         e -> assertThat(e.reason()).isEqualTo(reason));
+    }
+
+    private PacketCipher cipherOf(Provider provider) throws GeneralSecurityException {
+        Security.insertProviderAt(provider, 1);
+        try {
+            assumeTrue(
+                    Cipher.getInstance(DemandingProvider.GCM).getProvider() == provider,
+                    "This JDK accepts only signed providers");
+            return cipher("shop", OLD);
+        } finally {
+            Security.removeProvider(provider.getName());
+        }
     }
 
     private PacketCipher cipher(String cluster, String... keys) {

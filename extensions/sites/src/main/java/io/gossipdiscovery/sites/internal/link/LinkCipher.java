@@ -7,7 +7,7 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
 
-import javax.crypto.AEADBadTagException;
+import javax.crypto.BadPaddingException;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
 import javax.crypto.SecretKey;
@@ -84,11 +84,10 @@ public final class LinkCipher {
         byte[] message = new byte[HEAD_BYTES + content.length + TAG_BYTES];
         ByteBuffer.wrap(message).put(VERSION).putInt(key.secretId).putInt(key.useId).put(nonce);
         try {
-            cipher(Cipher.ENCRYPT_MODE, key, message)
-                    .doFinal(content, 0, content.length, message, HEAD_BYTES);
-            return message;
+            byte[] encrypted = cipher(Cipher.ENCRYPT_MODE, key, message).doFinal(content);
+            return ByteBuffer.wrap(message).put(HEAD_BYTES, encrypted).array();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Every JDK has AES-GCM", e);
+            throw new IllegalStateException("Cannot encrypt a message", e);
         }
     }
 
@@ -129,10 +128,10 @@ public final class LinkCipher {
                 try {
                     return cipher(Cipher.DECRYPT_MODE, key, message)
                             .doFinal(message, HEAD_BYTES, message.length - HEAD_BYTES);
-                } catch (AEADBadTagException e) {
+                } catch (BadPaddingException e) {
                     failure = PollFailure.DAMAGED;
                 } catch (GeneralSecurityException e) {
-                    throw new IllegalStateException("Every JDK has AES-GCM", e);
+                    throw new IllegalStateException("Cannot decrypt a message", e);
                 }
             }
         }
