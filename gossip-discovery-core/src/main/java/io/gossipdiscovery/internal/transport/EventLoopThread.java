@@ -91,7 +91,14 @@ public final class EventLoopThread implements Executor, AutoCloseable {
     }
 
     private void startThread(Runnable nettyLoop) {
-        Thread started = new FastThreadLocalThread(() -> run(nettyLoop), "gossip");
+        Thread started =
+                new FastThreadLocalThread(() -> run(nettyLoop), "gossip") {
+                    // Otherwise BlockHound forbids reading SecureRandom, which encryption needs.
+                    @Override
+                    public boolean permitBlockingCalls() {
+                        return true;
+                    }
+                };
         started.setDaemon(true);
         thread = started;
         started.start();

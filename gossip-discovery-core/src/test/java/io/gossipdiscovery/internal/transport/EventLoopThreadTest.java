@@ -1,0 +1,21 @@
+package io.gossipdiscovery.internal.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.util.concurrent.FastThreadLocalThread;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.concurrent.CompletableFuture;
+
+class EventLoopThreadTest {
+    /** Netty's integration with BlockHound asks each thread this question. */
+    @Test
+    void theThreadPermitsCallsThatBlockHoundWouldForbid() {
+        try (EventLoopThread eventLoop = EventLoopThread.open(new Counters())) {
+            Thread thread = CompletableFuture.supplyAsync(Thread::currentThread, eventLoop).join();
+
+            assertThat(((FastThreadLocalThread) thread).permitBlockingCalls()).isTrue();
+        }
+    }
+}
