@@ -1,9 +1,12 @@
 package io.gossipdiscovery.spring;
 
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.cloud.commons.util.InetUtilsProperties;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -11,6 +14,11 @@ import java.util.Map;
 /** Binds properties like Spring Boot. */
 public final class Settings {
     private Settings() {}
+
+    /** Returns the configuration of a node that has the given {@linkplain #of properties}. */
+    public static NodeConfig config(String... pairs) {
+        return ConfigMapping.toConfig(of(pairs), new InetUtilsProperties());
+    }
 
     /** Binds pairs of the form {@code name=value}, where the name has no prefix. */
     public static GossipDiscoveryProperties of(String... pairs) {

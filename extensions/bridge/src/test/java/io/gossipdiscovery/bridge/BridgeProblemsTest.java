@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** What a bridge announces about itself. */
 class BridgeProblemsTest {
@@ -38,7 +39,7 @@ class BridgeProblemsTest {
                         .withPort(Api.CONSUL, "0")
                         .withOpen(List.of(Api.PROMETHEUS, Api.DNS, Api.CONSUL));
 
-        Bridge bridge = Bridge.start(node, config);
+        Bridge bridge = Bridge.start(node, config, Map::of);
         try (bridge) {
             awaitKinds(ProblemKind.BRIDGE_OPEN);
             assertThat(announced().get(0).detail()).contains("for prometheus.");

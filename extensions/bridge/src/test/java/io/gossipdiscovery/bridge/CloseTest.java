@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.Map;
 
 class CloseTest {
     /** Repeats, because the bridge's thread must still be busy with its start. */
@@ -21,7 +22,8 @@ class CloseTest {
         try (RunningNode node = RunningNode.start(NodeConfig.local())) {
             for (int i = 0; i < 50; i++) {
                 Bridge bridge =
-                        Bridge.start(node, BridgeConfig.create().withPort(Api.PROMETHEUS, "0"));
+                        Bridge.start(
+                                node, BridgeConfig.create().withPort(Api.PROMETHEUS, "0"), Map::of);
                 InetSocketAddress address = bridge.addresses().get(Api.PROMETHEUS);
 
                 bridge.close();

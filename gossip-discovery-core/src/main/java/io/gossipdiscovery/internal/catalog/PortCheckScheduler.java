@@ -137,8 +137,6 @@ public final class PortCheckScheduler {
     /** One attempt to connect. Report its end exactly once. */
     public sealed interface Check {
         Target target();
-
-        long startNanos();
     }
 
     /**

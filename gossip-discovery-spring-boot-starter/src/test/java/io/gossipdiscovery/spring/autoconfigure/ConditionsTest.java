@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.spring.Lifecycles;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
 import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
@@ -305,7 +306,7 @@ class ConditionsTest {
 
         @Bean
         NodeLifecycle ownNode(NodeConfig config, GossipDiscoveryProperties properties) {
-            return new NodeLifecycle(config, Duration.ofSeconds(1));
+            return Lifecycles.of(config, Duration.ofSeconds(1));
         }
 
         @Bean

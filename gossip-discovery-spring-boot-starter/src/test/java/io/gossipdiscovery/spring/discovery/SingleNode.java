@@ -1,8 +1,8 @@
 package io.gossipdiscovery.spring.discovery;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.spring.Lifecycles;
 import io.gossipdiscovery.spring.Settings;
-import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
 import org.awaitility.Awaitility;
@@ -17,14 +17,13 @@ public final class SingleNode implements AutoCloseable {
     public static final Duration LIMIT = Duration.ofSeconds(30);
 
     public final NodeLifecycle node =
-            new NodeLifecycle(
-                    ConfigMapping.toConfig(
-                            Settings.of(
-                                    "bind.port=0",
-                                    "seeds=",
-                                    "probe.timeout=10s",
-                                    "probe.interval=30s",
-                                    "cluster=test-" + UUID.randomUUID())),
+            Lifecycles.of(
+                    Settings.config(
+                            "bind.port=0",
+                            "seeds=",
+                            "probe.timeout=10s",
+                            "probe.interval=30s",
+                            "cluster=test-" + UUID.randomUUID()),
                     Duration.ofSeconds(1));
 
     public SingleNode() {

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.env.YamlPropertySourceLoader;
+import org.springframework.cloud.commons.util.InetUtilsProperties;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.ByteArrayResource;
@@ -105,7 +106,9 @@ class GuidePropertiesTest {
                         new MapPropertySource(
                                 "machines", Map.of("gossip.discovery.bind.address", "0.0.0.0")));
 
-        NodeConfig config = ConfigMapping.toConfig(GossipDiscoveryProperties.current(environment));
+        NodeConfig config =
+                ConfigMapping.toConfig(
+                        GossipDiscoveryProperties.current(environment), new InetUtilsProperties());
 
         assertThat(config.cluster())
                 .isEqualTo(environment.getProperty("gossip.discovery.cluster", "default"));

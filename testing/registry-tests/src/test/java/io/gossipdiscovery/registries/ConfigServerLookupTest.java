@@ -14,6 +14,7 @@ import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.commons.util.InetUtilsProperties;
 import org.springframework.core.env.StandardEnvironment;
 
 import java.io.IOException;
@@ -36,7 +37,8 @@ class ConfigServerLookupTest {
         try (GossipDiscovery node =
                         RunningNode.start(
                                 ConfigMapping.toConfig(
-                                        settings(cluster, "bind.port=0", "seeds=")));
+                                        settings(cluster, "bind.port=0", "seeds="),
+                                        new InetUtilsProperties()));
                 ServerSocket seed = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             seed.setSoTimeout((int) LIMIT.toMillis());
             node.register(Instance.of("config", "config-1", "127.0.0.1", 8888));

@@ -162,13 +162,14 @@ interface Client {
         public List<Check> startChecks() {
             List<Check> checks = new ArrayList<>();
             for (PortCheckScheduler.Check due : node.advance(timeline.nanos())) {
-                CheckRequest request = ((PortCheckScheduler.BalancerCheck) due).request();
+                var check = (PortCheckScheduler.BalancerCheck) due;
+                CheckRequest request = check.request();
                 checks.add(
                         new Check(
                                 request.target(),
                                 result -> {
                                     balancer.checked(
-                                            request, result, due.startNanos(), timeline.nanos());
+                                            request, result, check.startNanos(), timeline.nanos());
                                     node.checks().end(due, result.isEmpty());
                                 }));
             }

@@ -68,10 +68,6 @@ public final class Bridge implements AutoCloseable {
         readiness = new ReadinessTracker(context);
     }
 
-    public static Bridge start(RunningNode node, BridgeConfig config) {
-        return start(node, config, Map::of);
-    }
-
     /**
      * Starts a bridge on a node that may also run links to other sites. The counters of those links
      * are published with the bridge's own metrics.

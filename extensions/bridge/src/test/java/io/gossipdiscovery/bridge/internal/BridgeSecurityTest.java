@@ -27,6 +27,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -142,7 +143,7 @@ class BridgeSecurityTest {
             BridgeConfig config =
                     BridgeConfig.create().withPort(Api.CONSUL, "" + other.getLocalPort());
 
-            assertThatThrownBy(() -> Bridge.start(node, config))
+            assertThatThrownBy(() -> Bridge.start(node, config, Map::of))
                     .hasMessageContaining("Set --consul to a free port");
         }
     }
@@ -162,7 +163,7 @@ class BridgeSecurityTest {
         HttpClient client = HttpClient.newBuilder().sslContext(tls).build();
 
         try (RunningNode node = node();
-                Bridge bridge = Bridge.start(node, config)) {
+                Bridge bridge = Bridge.start(node, config, Map::of)) {
             String url =
                     "://127.0.0.1:"
                             + bridge.addresses().get(Api.PROMETHEUS).getPort()

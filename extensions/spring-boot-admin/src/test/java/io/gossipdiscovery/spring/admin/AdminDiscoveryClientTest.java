@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -29,7 +30,8 @@ class AdminDiscoveryClientTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private final InstanceFilter filter = instance -> !"hidden".equals(instance.getInstanceId());
-    private final NodeLifecycle node = new NodeLifecycle(alone(), Duration.ofSeconds(1));
+    private final NodeLifecycle node =
+            new NodeLifecycle(alone(), Duration.ofSeconds(1), Duration.ZERO, RunningNode::start);
     private final AdminDiscoveryClient client =
             new AdminDiscoveryClient(
                     new GossipDiscoveryClient(node, 0, List.of(filter)),

@@ -91,7 +91,7 @@ class BeyondLoopbackTest {
     @Test
     @ExtendWith(OutputCaptureExtension.class)
     void anInstanceAtTheMetadataAddressOfACloudIsHiddenCountedAndNamedOnce(CapturedOutput output) {
-        node = new NodeLifecycle(plain, Duration.ZERO, network::start);
+        node = new NodeLifecycle(plain, Duration.ZERO, Duration.ZERO, network::start);
         DiscoveryClient client = new GossipDiscoveryClient(node, 0, List.of());
         MeterRegistry meters = new SimpleMeterRegistry();
         new GossipMeters(node, "shop").bindTo(meters);

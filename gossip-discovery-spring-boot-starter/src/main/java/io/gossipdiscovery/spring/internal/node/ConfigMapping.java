@@ -53,14 +53,6 @@ public final class ConfigMapping {
     private ConfigMapping() {}
 
     /**
-     * Converts the Spring properties to the configuration of a node. Uses the defaults of {@code
-     * spring.cloud.inetutils}, the properties for choosing a network interface.
-     */
-    public static NodeConfig toConfig(GossipDiscoveryProperties properties) {
-        return toConfig(properties, new InetUtilsProperties());
-    }
-
-    /**
      * Validates the Spring properties and converts them to the configuration of a node.
      *
      * @throws InvalidGossipPropertyException if a property is invalid

@@ -49,32 +49,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     private volatile boolean isClosed;
 
     /**
-     * Creates a lifecycle whose node uses the real network and joins through the seeds in {@code
-     * config}.
-     *
-     * @param grace the maximum time at shutdown for delivering pending events and announcing that
-     *     the node is leaving
-     */
-    public NodeLifecycle(NodeConfig config, Duration grace) {
-        this(config, grace, RunningNode::start);
-    }
-
-    /**
-     * Creates a lifecycle that starts its node with a custom function, for example to add seeds.
-     *
-     * @param grace the maximum time at shutdown for delivering pending events and announcing that
-     *     the node is leaving
-     * @param starter the function that starts a node from a configuration. It is called each time
-     *     the application context starts
-     */
-    public NodeLifecycle(
-            NodeConfig config, Duration grace, Function<NodeConfig, RunningNode> starter) {
-        this(config, grace, Duration.ZERO, starter);
-    }
-
-    /**
-     * Creates a lifecycle with a custom start function, and a timeout for lookups that wait for the
-     * node to join.
+     * Creates a lifecycle without starting its node.
      *
      * @param grace the maximum time at shutdown for delivering pending events and announcing that
      *     the node is leaving

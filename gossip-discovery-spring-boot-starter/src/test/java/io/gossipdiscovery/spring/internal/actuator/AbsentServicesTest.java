@@ -13,7 +13,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.Settings;
-import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterAll;
@@ -163,11 +162,10 @@ class AbsentServicesTest {
         GossipNode seed = gateway.getBean(GossipNode.class);
         GossipDiscovery node =
                 RunningNode.start(
-                        ConfigMapping.toConfig(
-                                Settings.of(
-                                        "bind.port=" + gossipPort,
-                                        "seeds=" + seed.discovery().self().address(),
-                                        "cluster=" + seed.cluster())));
+                        Settings.config(
+                                "bind.port=" + gossipPort,
+                                "seeds=" + seed.discovery().self().address(),
+                                "cluster=" + seed.cluster()));
         nodes.add(node);
         node.register(Instance.of(service, service + "-1", "127.0.0.1", port));
         awaitField(

@@ -18,7 +18,6 @@ import io.gossipdiscovery.spring.Settings;
 import io.gossipdiscovery.spring.discovery.SiteChangedEvent;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Found;
-import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
@@ -189,11 +188,10 @@ class SitesTest {
 
     private GossipDiscovery startNode() {
         return RunningNode.start(
-                ConfigMapping.toConfig(
-                        Settings.of(
-                                "bind.port=0",
-                                "seeds=" + node.discovery().self().address(),
-                                "cluster=" + node.cluster())));
+                Settings.config(
+                        "bind.port=0",
+                        "seeds=" + node.discovery().self().address(),
+                        "cluster=" + node.cluster()));
     }
 
     private Instance instance(String service, int number, String key, String value) {

@@ -18,7 +18,6 @@ import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.Settings;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
 import org.jspecify.annotations.Nullable;
@@ -82,11 +81,10 @@ class OutlierReportTest {
         service = "stock" + ++services;
         provider =
                 RunningNode.start(
-                        ConfigMapping.toConfig(
-                                Settings.of(
-                                        "bind.port=0",
-                                        "seeds=" + node.discovery().self().address(),
-                                        "cluster=" + node.cluster())));
+                        Settings.config(
+                                "bind.port=0",
+                                "seeds=" + node.discovery().self().address(),
+                                "cluster=" + node.cluster()));
         List.of(1, 2, BAD).forEach(port -> provider.register(instance(port)));
         awaitCallable(3);
         choose();

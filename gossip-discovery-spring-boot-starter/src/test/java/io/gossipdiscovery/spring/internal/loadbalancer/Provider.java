@@ -3,8 +3,8 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import com.sun.net.httpserver.HttpServer;
 
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.Lifecycles;
 import io.gossipdiscovery.spring.Settings;
-import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
 import java.io.IOException;
@@ -60,9 +60,8 @@ final class Provider implements AutoCloseable {
                 Instance.of(service, id, "127.0.0.1", server.getAddress().getPort())
                         .withMetadata(Map.of("API_VERSION", "1.0"));
         node =
-                new NodeLifecycle(
-                        ConfigMapping.toConfig(
-                                Settings.of("bind.port=0", "seeds=" + seeds, "cluster=" + cluster)),
+                Lifecycles.of(
+                        Settings.config("bind.port=0", "seeds=" + seeds, "cluster=" + cluster),
                         Duration.ofSeconds(1));
         node.start();
         node.discovery().register(instance);

@@ -340,7 +340,7 @@ class ConfigMappingTest {
     }
 
     private static NodeConfig map(String... settings) {
-        return ConfigMapping.toConfig(Settings.of(settings));
+        return Settings.config(settings);
     }
 
     private static ThrowableAssertAlternative<InvalidGossipPropertyException> refuses(

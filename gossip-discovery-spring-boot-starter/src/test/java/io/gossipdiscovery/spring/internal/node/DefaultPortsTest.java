@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.gossipdiscovery.config.StartFailedException;
+import io.gossipdiscovery.spring.Lifecycles;
 import io.gossipdiscovery.spring.NeedsSeveralAddresses;
 import io.gossipdiscovery.spring.Settings;
 
@@ -87,9 +88,8 @@ class DefaultPortsTest {
         List<String> settings = new ArrayList<>(List.of("bind.address=" + own, cluster));
         settings.addAll(List.of(more));
         NodeLifecycle node =
-                new NodeLifecycle(
-                        ConfigMapping.toConfig(Settings.of(settings.toArray(new String[0]))),
-                        Duration.ofSeconds(1));
+                Lifecycles.of(
+                        Settings.config(settings.toArray(new String[0])), Duration.ofSeconds(1));
         nodes.add(node);
         node.start();
         return node;

@@ -8,6 +8,7 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.Lifecycles;
 import io.gossipdiscovery.spring.Settings;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
@@ -43,8 +44,7 @@ class InitialViewWaiterTest {
     private static final List<Address> SILENT_SEED = List.of(Address.parse("127.0.0.1:1"));
 
     private final NodeConfig config =
-            ConfigMapping.toConfig(
-                    Settings.of("bind.port=0", "seeds=", "cluster=test-" + UUID.randomUUID()));
+            Settings.config("bind.port=0", "seeds=", "cluster=test-" + UUID.randomUUID());
     private final AtomicReference<List<Address>> seeds = new AtomicReference<>(SILENT_SEED);
     private final LoggingSystem logging = LoggingSystem.get(getClass().getClassLoader());
     private NodeLifecycle node;
@@ -150,7 +150,7 @@ class InitialViewWaiterTest {
     @Test
     void theFirstNodeOnAMachineNeitherWaitsNorWarns(CapturedOutput output) {
         List<String> refusing = List.of(SILENT_SEED.get(0).toString());
-        node = new NodeLifecycle(config.seeds(refusing), Duration.ZERO);
+        node = Lifecycles.of(config.seeds(refusing), Duration.ZERO);
 
         var waiter = new InitialViewWaiter(node.discovery(), Duration.ZERO, refusing);
 
@@ -169,7 +169,7 @@ class InitialViewWaiterTest {
             first.register(Instance.of("stock", "stock-1", "127.0.0.1", 8080));
             List<String> local =
                     List.of(SILENT_SEED.get(0).toString(), first.self().address().toString());
-            node = new NodeLifecycle(config.seeds(local), Duration.ZERO);
+            node = Lifecycles.of(config.seeds(local), Duration.ZERO);
 
             // Without a timeout, the join would have only two seconds.
             Duration joinTimeout = isSame ? LIMIT : Duration.ZERO;

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.Lifecycles;
 import io.gossipdiscovery.spring.Settings;
 
 import org.awaitility.Awaitility;
@@ -18,10 +19,8 @@ import java.util.UUID;
 
 class NodeLifecycleTest {
     private final NodeLifecycle node =
-            new NodeLifecycle(
-                    ConfigMapping.toConfig(
-                            Settings.of(
-                                    "bind.port=0", "seeds=", "cluster=test-" + UUID.randomUUID())),
+            Lifecycles.of(
+                    Settings.config("bind.port=0", "seeds=", "cluster=test-" + UUID.randomUUID()),
                     Duration.ofSeconds(1));
 
     @AfterEach
@@ -95,7 +94,7 @@ class NodeLifecycleTest {
     @Test
     void anEarlyLookupStartsTheNodeAndEndsIfNoSeedAnswers() {
         NodeConfig config = NodeConfig.local().seeds("127.0.0.1:1");
-        try (NodeLifecycle alone = new NodeLifecycle(config, Duration.ZERO)) {
+        try (NodeLifecycle alone = Lifecycles.of(config, Duration.ZERO)) {
             assertThat(alone.isCatalogReady(null)).isFalse();
 
             await().atMost(Duration.ofSeconds(30))
@@ -108,7 +107,7 @@ class NodeLifecycleTest {
 
     @Test
     void aLookupDoesNotStartAClosedNode() {
-        NodeLifecycle closed = new NodeLifecycle(NodeConfig.local(), Duration.ZERO);
+        NodeLifecycle closed = Lifecycles.of(NodeConfig.local(), Duration.ZERO);
         closed.close();
 
         assertThat(closed.awaitCatalog().services()).isEmpty();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.spring.Settings;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
-import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,10 +66,7 @@ class FallbackTemplateTest {
                 "http://{service}..svc"
             })
     void aMalformedTemplateStopsTheStart(String template) {
-        assertThatThrownBy(
-                        () ->
-                                ConfigMapping.toConfig(
-                                        Settings.of("load-balancer.fallback=" + template)))
+        assertThatThrownBy(() -> Settings.config("load-balancer.fallback=" + template))
                 .isInstanceOfSatisfying(
                         InvalidGossipPropertyException.class,
                         e -> assertThat(e.fix()).contains("http://{service}"))

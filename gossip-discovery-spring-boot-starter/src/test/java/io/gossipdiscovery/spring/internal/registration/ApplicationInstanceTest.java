@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.cloud.commons.util.InetUtilsProperties;
 import org.springframework.mock.env.MockEnvironment;
 
 import java.util.List;
@@ -174,7 +175,7 @@ class ApplicationInstanceTest {
 
     private Instance create(String... settings) {
         GossipDiscoveryProperties properties = Settings.of(settings);
-        BindConfig bind = ConfigMapping.toConfig(properties).bind();
+        BindConfig bind = ConfigMapping.toConfig(properties, new InetUtilsProperties()).bind();
         String host =
                 bind.advertisedAddress().isEmpty() ? bind.address() : bind.advertisedAddress();
         return ApplicationInstance.create(

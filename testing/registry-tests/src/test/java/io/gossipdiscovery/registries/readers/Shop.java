@@ -56,7 +56,8 @@ final class Shop implements AutoCloseable {
                     BridgeConfig.create()
                             .withPort(Api.CONSUL, "0")
                             .withPort(Api.DNS, "0")
-                            .withPort(Api.PROMETHEUS, "0"));
+                            .withPort(Api.PROMETHEUS, "0"),
+                    Map::of);
     private final List<RunningNode> nodes = new ArrayList<>(List.of(node));
     private final Map<String, HttpServer> servers = new HashMap<>();
 
