@@ -102,10 +102,10 @@ class ServiceBenchmark {
 
     /** Each of these callers has to learn of the fault by itself. */
     private void quietCallers() {
-        namespace.addApplication("quiet");
-        namespace.kubectl("scale", "deployment/quiet", "--replicas=" + QUIET_CALLERS);
+        namespace.addApplication("checkout");
+        namespace.kubectl("scale", "deployment/checkout", "--replicas=" + QUIET_CALLERS);
         List<Traffic> quiet =
-                namespace.awaitReady("app=quiet", QUIET_CALLERS).stream()
+                namespace.awaitReady("app=checkout", QUIET_CALLERS).stream()
                         .map(
                                 pod ->
                                         new Traffic(
@@ -119,7 +119,7 @@ class ServiceBenchmark {
                 "A pod answers 500 on Tomcat, to three quiet callers",
                 withFault("status=500", quiet),
                 Calls::failed);
-        namespace.kubectl("delete", "deployment/quiet", "--cascade=foreground");
+        namespace.kubectl("delete", "deployment/checkout", "--cascade=foreground");
     }
 
     private void lostMachine() {
