@@ -1,6 +1,5 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-
 import org.jspecify.annotations.Nullable;
 
 import java.lang.ref.Reference;
