@@ -101,7 +101,7 @@ public final class CallSurvey {
     /**
      * A member that was declared dead may still run and call while the catalog has its instance.
      */
-    private static boolean mayRun(Member member, Catalog catalog) {
+    public static boolean mayRun(Member member, Catalog catalog) {
         return member.status().isLive()
                 || member.status() == MemberStatus.DEAD
                         && serviceOf(member).stream()

@@ -141,13 +141,13 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Lets the application make a call that is marked for a lane. */
-    void callInLane(String service, String lane) {
+    void callInLane(String service, String lane, Outcome outcome) {
         LaneBalancers lanes = application.getBean(Lanes.class).balancers();
         long now = System.nanoTime();
         LaneMark mark = LaneMark.parse(lane);
         lanes.recorderOf(service, mark)
                 .start(lanes.pick(service, mark, List.of()).orElseThrow(), now)
-                .end(Outcome.SUCCESS, now);
+                .end(outcome, now);
     }
 
     private void start(Instance instance, int zone) {

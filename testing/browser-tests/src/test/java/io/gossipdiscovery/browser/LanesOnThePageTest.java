@@ -2,6 +2,8 @@ package io.gossipdiscovery.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.balancer.Outcome;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,12 +39,16 @@ class LanesOnThePageTest {
         browser.await(".lanes:has([data-service='orders@pr-7'])", "Lane pr-7");
         browser.await(".lanes:has([data-service='reviews@new-idea'])", "up");
 
-        cluster.callInLane("orders", "pr-42");
+        cluster.callInLane("orders", "pr-42", Outcome.SUCCESS);
+        for (int i = 0; i < 30; i++) {
+            cluster.callInLane("orders", "pr-42", Outcome.ERROR);
+        }
         cluster.keepCallingFrom("orders-1", "stock", "");
         cluster.keepCallingFrom("pr-42", "stock", ".*");
         cluster.kill("pr-7");
 
         browser.await("main:not(:has([data-service='orders@pr-7'])) .lanes", "Lane pr-42");
+        browser.await(".lanes li:has([data-service='orders@pr-42'])", "30 of 31 calls failed");
         browser.await(".counts", count);
         browser.click("[data-service='orders']");
         browser.await(".callers [data-service='gateway']", "to lane pr-42");

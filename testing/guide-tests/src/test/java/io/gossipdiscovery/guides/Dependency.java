@@ -10,6 +10,7 @@ enum Dependency {
     EUREKA_CLIENT("spring-cloud-netflix-eureka-client|eureka-(client|core)-\\d"),
     EUREKA_SERVER(".*(eureka-server|jersey|freemarker)"),
     RESOURCE_SERVER("spring-boot-(starter-)?security|spring-security-(?!crypto)"),
+    RESILIENCE4J(".*resilience4j|aspectjweaver|context-propagation"),
     CONSUL(".*consul");
 
     private final String jarPrefix;

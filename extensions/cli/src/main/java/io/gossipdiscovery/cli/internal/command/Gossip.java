@@ -54,7 +54,7 @@ import java.util.regex.Pattern;
             "",
             "If the cluster has a key, set it in the environment variable",
             Gossip.KEY_VARIABLE + ", or use --key-file.",
-            "A read-only key is enough, except for agent and lane."
+            "A read-only key is enough, except for agent and the header of a lane."
         },
         subcommands = {
             MembersCommand.class,

@@ -11,9 +11,13 @@ import io.gossipdiscovery.internal.transport.encryption.LaneMark;
 import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
 import io.gossipdiscovery.model.ServiceLane;
 
+import org.jspecify.annotations.Nullable;
+
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -37,14 +41,28 @@ final class LaneCommand extends ClusterCommand {
             description = "The services under test")
     private List<String> services = List.of();
 
+    @Option(
+            names = "--called-since",
+            paramLabel = "TIME",
+            description =
+                    "Print no header, but check that each service was called in the lane without errors since a time such as 2026-05-04T09:30:00Z")
+    private @Nullable Instant since;
+
     @Override
-    Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException {
+    Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
         if (!ServiceLane.isName(lane)) {
             throw gossip.wrongUsage("That is not the name of a lane. " + ServiceLane.NAME_RULE);
         }
         if (!services.stream().allMatch(LaneMarks::canName)) {
             throw gossip.wrongUsage(
                     "The name of a service consists of letters, digits, dots, hyphens and underscores. Separate several names by spaces.");
+        }
+        if (since != null) {
+            Instant now = Instant.now();
+            if (since.isAfter(now) || since.isBefore(now.minus(LaneCheck.MAX_AGE))) {
+                throw gossip.wrongUsage("--called-since must be within the last 14 minutes.");
+            }
+            return new LaneCheck(lane, services, since).run(cluster, cluster.view());
         }
         // A node's answer proves that the key and the name of the cluster are right.
         ClusterView view = cluster.view();

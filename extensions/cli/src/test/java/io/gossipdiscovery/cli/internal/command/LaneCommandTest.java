@@ -3,14 +3,24 @@ package io.gossipdiscovery.cli.internal.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.CallWindow;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.report.CallReport;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.transport.encryption.LaneMark;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -60,6 +70,92 @@ class LaneCommandTest {
                 .contains("The lane pr-24 has no instance of orders", "Did you mean pr-42?");
         assertThat(service.code()).isOne();
         assertThat(service.err()).contains("has no instance of stok", "It has orders.");
+    }
+
+    @Test
+    void eachNamedServiceNeedsACallAndNoCallMayFail() {
+        Instant start = Instant.now();
+        call(balancerOf(shared), Outcome.DECLINED, 0);
+
+        assertThat(check(start, "ORDERS").out()).contains("0 of 1 calls failed");
+        assertThat(check(start, "orders").code()).isZero();
+        assertThat(check(start, "stock orders").code()).isOne();
+
+        call(balancerOf(inLane), Outcome.ERROR, 0);
+        assertThat(check(start, "orders").out()).contains("orders@pr-42: 1 of 2 calls failed.");
+        assertThat(check(start, "orders").code()).isOne();
+    }
+
+    @Test
+    void theCallsOfAnEarlierRunDoNotCount() {
+        Instant start = Instant.now();
+        Balancer<String> balancer = balancerOf(shared);
+        call(balancer, Outcome.ERROR, 20);
+        call(balancer, Outcome.SUCCESS, 20);
+
+        assertThat(check(start, "orders").code()).isOne();
+        assertThat(check(start, "orders").out()).contains("Run the direct caller in the lane too");
+
+        call(balancer, Outcome.SUCCESS, 0);
+        assertThat(check(start, "orders").code()).isZero();
+        assertThat(check(start, "orders").out()).contains("0 of 1 calls failed");
+    }
+
+    @Test
+    void aMissingOrTruncatedAnswerIsNoSuccess() {
+        Instant start = Instant.now();
+        Balancer<String> balancer = balancerOf(shared);
+        call(balancer, Outcome.SUCCESS, 0);
+        Map<String, CallWindow> tooMany = new HashMap<>();
+        for (int i = 0; i <= CallReport.MAX_SERVICES; i++) {
+            tooMany.put("stock@pr-" + i, balancer.window());
+        }
+        inLane.diagnostics().setLaneCalls(() -> tooMany);
+        assertThat(check(start, "orders").code()).isEqualTo(3);
+        inLane.diagnostics().setLaneCalls(Map::of);
+        assertThat(check(start, "orders").code()).isZero();
+
+        // The port of this instance stays open, so its application may still make calls.
+        Instance shop = Instance.of("shop", "shop-1", "127.0.0.1", cluster.address(0).port());
+        RunningNode silent = cluster.startApart("127.0.0.1", 0, shop);
+        TestCluster.await(() -> !shared.catalog().all("shop").isEmpty());
+        silent.close();
+
+        Result result = check(start, "orders");
+        assertThat(result.code()).isEqualTo(3);
+        assertThat(result.out()).contains("no complete answer from " + silent.self().address());
+    }
+
+    @Test
+    void thePreviewAndTheCountsMustCoverTheWholeRun() {
+        Instant start = Instant.now();
+        call(balancerOf(shared), Outcome.SUCCESS, 0);
+
+        assertThat(check(start.plusSeconds(3600), "orders").code()).isEqualTo(2);
+        assertThat(check(start.minusSeconds(900), "orders").code()).isEqualTo(2);
+        assertThat(check(inLane.self().started().minusSeconds(10), "orders").code()).isOne();
+
+        inLane.close();
+        TestCluster.await(() -> shared.catalog().lanes().isEmpty());
+        assertThat(check(start, "orders").code()).isOne();
+        assertThat(check(start, "orders").out()).contains("Has it crashed or restarted?");
+    }
+
+    private Result check(Instant start, String services) {
+        String command = "lane pr-42 " + services + " --called-since " + start;
+        return cluster.runWithKey(EncryptionKey.readOnlyText(KEY), command.split(" "));
+    }
+
+    private static Balancer<String> balancerOf(RunningNode caller) {
+        Balancer<String> balancer =
+                new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, false);
+        caller.diagnostics().setLaneCalls(() -> Map.of("orders@pr-42", balancer.window()));
+        return balancer;
+    }
+
+    private static void call(Balancer<String> balancer, Outcome outcome, int secondsAgo) {
+        long time = System.nanoTime() - Duration.ofSeconds(secondsAgo).toNanos();
+        balancer.start("10.0.0.1", time).end(outcome, time);
     }
 
     @Test

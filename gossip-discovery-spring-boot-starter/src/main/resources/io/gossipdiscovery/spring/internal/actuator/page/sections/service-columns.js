@@ -49,7 +49,7 @@ function drawColumn(view, service, all) {
                 ${isOwn && all.length === 1 && canTry(view) && html`
                     <li><span class="expected"></span><span class="soft">Your second instance appears here</span></li>`}
             </ul>
-            ${drawLanes(lanesOf(view.cluster, service))}
+            ${drawLanes(view.report, lanesOf(view.cluster, service))}
         </div>`;
 }
 

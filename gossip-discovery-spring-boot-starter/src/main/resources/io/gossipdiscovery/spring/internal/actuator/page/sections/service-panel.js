@@ -34,7 +34,7 @@ export function drawServicePanel(view) {
                 ${problems.map(({ fact, effect }) => html`<p>${fact} <span class="soft">${effect}</span></p>`)}
                 ${callGraph && drawCharts(view, callGraph, instances)}
                 ${callGraph ? drawPicture(view, callGraph, instances) : html`<p class="soft">The calls are unknown.</p>`}
-                ${drawLanes(lanes, lanes.length)}
+                ${drawLanes(view.report, lanes, lanes.length)}
                 ${faulty.length > 0 && html`
                     <h3>What callers report</h3>
                     <ul class="hints">

@@ -68,7 +68,7 @@ export function drawServiceTable(view, rows) {
                             <td role="cell" class="calls">${drawCallsTo(report, service)}</td>
                             ${all.length ? cells.get(service) : drawAbsent(cluster.absent.find(it => it.name === service))}
                             ${all.length > 0 && drawFailover(cluster.failovers.get(service))}
-                            ${drawLaneCell(cluster, service)}
+                            ${drawLaneCell(view, service)}
                         </tr>`)}
                 </tbody>
             </table>
@@ -145,11 +145,11 @@ function drawFailover(failover) {
 }
 
 /**
- * @param {Cluster} cluster
+ * @param {View} view
  * @param {string} service
  */
-function drawLaneCell(cluster, service) {
-    const lanes = drawLanes(lanesOf(cluster, service));
+function drawLaneCell({ cluster, report }, service) {
+    const lanes = drawLanes(report, lanesOf(cluster, service));
     return lanes && html`<td role="cell" class="with-lanes">${lanes}</td>`;
 }
 

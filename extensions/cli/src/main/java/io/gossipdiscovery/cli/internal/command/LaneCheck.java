@@ -1,0 +1,103 @@
+package io.gossipdiscovery.cli.internal.command;
+
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterView;
+import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
+import io.gossipdiscovery.internal.balancer.CallCounts;
+import io.gossipdiscovery.internal.balancer.CallSeries;
+import io.gossipdiscovery.internal.client.NodeClient;
+import io.gossipdiscovery.internal.report.CallReport;
+import io.gossipdiscovery.internal.report.CallSurvey;
+import io.gossipdiscovery.internal.report.ReadOnlyRequest;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.ServiceLane;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Checks that services in a lane have been called since some time, and that no call has failed. */
+record LaneCheck(String lane, List<String> services, Instant since) {
+
+    /**
+     * An older start is refused. Callers forget a call a minute later, which leaves time to ask.
+     */
+    static final Duration MAX_AGE = Duration.ofSeconds(CallSeries.SECONDS - CallSeries.MINUTE);
+
+    /**
+     * How far the counts may reach back before the start, so that they miss no error. Rounding, a
+     * caller's counting by the second, and the delay of the request each need one second.
+     */
+    private static final int MARGIN_SECONDS = 3;
+
+    private static final String NOT_CALLED =
+            "No caller has reported a call to %s, so the tests may have reached the shared code. A caller can lose the mark on another thread. Run the direct caller in the lane too, because an instance in a lane marks all its calls. If that caller is the front service, test through its link.";
+    private static final String TOO_YOUNG =
+            "No instance of %s has been running since the given time, so its calls are unknown. Has it crashed or restarted?";
+
+    Answer run(ClusterClient cluster, ClusterView view) throws InterruptedException {
+        List<Address> callers =
+                view.members().stream()
+                        .filter(it -> CallSurvey.mayRun(it, view.catalog()))
+                        .map(it -> it.id().address())
+                        .toList();
+        Map<Address, Reply> replies = cluster.ask(callers, this::ask);
+        List<String> lines = new ArrayList<>();
+        boolean hasPassed = true;
+        for (String service : services) {
+            String name = new ServiceLane(service, lane).toString();
+            CallCounts sum =
+                    replies.values().stream()
+                            .map(it -> it.callsTo(name))
+                            .reduce(CallCounts.NONE, CallCounts::plus);
+            // Callers count nothing for a lane while it has no instance.
+            boolean hasRun =
+                    view.catalog().inLane(service, lane).stream()
+                            .anyMatch(
+                                    it ->
+                                            it.node()
+                                                    .started()
+                                                    .isBefore(since.plusSeconds(MARGIN_SECONDS)));
+            String text =
+                    !hasRun
+                            ? TOO_YOUNG
+                            : sum.calls() == 0 ? NOT_CALLED : "%s: %s of %s calls failed.";
+            lines.add(text.formatted(name, sum.errors(), sum.calls()));
+            hasPassed &= hasRun && sum.calls() > 0 && sum.errors() == 0;
+        }
+        replies.values().removeIf(it -> it.report.isTruncated());
+        List<String> unknown =
+                callers.stream()
+                        .filter(it -> !replies.containsKey(it))
+                        .map(Address::toString)
+                        .toList();
+        if (!unknown.isEmpty()) {
+            lines.add(
+                    "Calls may be missing: no complete answer from " + Answer.names(unknown) + ".");
+        }
+        return new Answer(hasPassed, unknown.isEmpty(), lines, lines);
+    }
+
+    /** Each node gets its own age, because its request may have waited for those of others. */
+    private Reply ask(NodeClient reader, Address node) throws IOException {
+        int age = (int) Duration.between(since, Instant.now()).toSeconds() + MARGIN_SECONDS;
+        CallReport report = reader.request(node, new ReadOnlyRequest.Calls(age));
+        return new Reply(report, age, Duration.between(since, Instant.now()));
+    }
+
+    private record Reply(CallReport report, int maxAge, Duration sinceStart) {
+        /**
+         * The time of the last call is exact, so calls in the margin alone never pass the check.
+         */
+        CallCounts callsTo(String name) {
+            return report.services().stream()
+                    .filter(it -> it.service().equalsIgnoreCase(name))
+                    .filter(it -> it.idleMillis() <= sinceStart.toMillis())
+                    .map(it -> it.series().between(0, maxAge))
+                    .reduce(CallCounts.NONE, CallCounts::plus);
+        }
+    }
+}
