@@ -83,21 +83,22 @@ record LaneCheck(String lane, List<String> services, Instant since) {
 
     /** Each node gets its own age, because its request may have waited for those of others. */
     private Reply ask(NodeClient reader, Address node) throws IOException {
-        int age = (int) Duration.between(since, Instant.now()).toSeconds() + MARGIN_SECONDS;
-        CallReport report = reader.request(node, new ReadOnlyRequest.Calls(age));
-        return new Reply(report, age, Duration.between(since, Instant.now()));
+        Duration elapsed = Duration.between(since, Instant.now());
+        int age = (int) elapsed.toSeconds() + MARGIN_SECONDS;
+        return new Reply(reader.request(node, new ReadOnlyRequest.Calls(age)), age, elapsed);
     }
 
-    private record Reply(CallReport report, int maxAge, Duration sinceStart) {
-        /**
-         * The time of the last call is exact, so calls in the margin alone never pass the check.
-         */
+    private record Reply(CallReport report, int maxAge, Duration elapsed) {
+        /** Without errors, calls count only if the last one was certainly after the start. */
         CallCounts callsTo(String name) {
-            return report.services().stream()
-                    .filter(it -> it.service().equalsIgnoreCase(name))
-                    .filter(it -> it.idleMillis() <= sinceStart.toMillis())
-                    .map(it -> it.series().between(0, maxAge))
-                    .reduce(CallCounts.NONE, CallCounts::plus);
+            for (CallReport.Callee it : report.services()) {
+                CallCounts counts = it.series().between(0, maxAge);
+                if (it.service().equalsIgnoreCase(name)
+                        && (counts.errors() > 0 || it.idleMillis() < elapsed.toMillis())) {
+                    return counts;
+                }
+            }
+            return CallCounts.NONE;
         }
     }
 }

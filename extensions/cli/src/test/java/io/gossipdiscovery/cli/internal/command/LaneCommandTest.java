@@ -32,6 +32,9 @@ class LaneCommandTest {
     private final RunningNode shared = cluster.start("orders", "");
     private final RunningNode inLane = cluster.startInLane("orders", "pr-42");
 
+    /** The start of a run: clearly before the calls, but not clearly before the preview. */
+    private final Instant start = inLane.self().started().minusSeconds(2);
+
     @AfterEach
     void close() {
         inLane.close();
@@ -74,7 +77,6 @@ class LaneCommandTest {
 
     @Test
     void eachNamedServiceNeedsACallAndNoCallMayFail() {
-        Instant start = Instant.now();
         call(balancerOf(shared), Outcome.DECLINED, 0);
 
         assertThat(check(start, "ORDERS").out()).contains("0 of 1 calls failed");
@@ -88,7 +90,6 @@ class LaneCommandTest {
 
     @Test
     void theCallsOfAnEarlierRunDoNotCount() {
-        Instant start = Instant.now();
         Balancer<String> balancer = balancerOf(shared);
         call(balancer, Outcome.ERROR, 20);
         call(balancer, Outcome.SUCCESS, 20);
@@ -99,11 +100,13 @@ class LaneCommandTest {
         call(balancer, Outcome.SUCCESS, 0);
         assertThat(check(start, "orders").code()).isZero();
         assertThat(check(start, "orders").out()).contains("0 of 1 calls failed");
+
+        call(balancer, Outcome.SUCCESS, 0);
+        assertThat(check(Instant.now(), "orders").code()).as("the next run").isOne();
     }
 
     @Test
     void aMissingOrTruncatedAnswerIsNoSuccess() {
-        Instant start = Instant.now();
         Balancer<String> balancer = balancerOf(shared);
         call(balancer, Outcome.SUCCESS, 0);
         Map<String, CallWindow> tooMany = new HashMap<>();
@@ -128,7 +131,6 @@ class LaneCommandTest {
 
     @Test
     void thePreviewAndTheCountsMustCoverTheWholeRun() {
-        Instant start = Instant.now();
         call(balancerOf(shared), Outcome.SUCCESS, 0);
 
         assertThat(check(start.plusSeconds(3600), "orders").code()).isEqualTo(2);
