@@ -1,7 +1,7 @@
 # The name and all settings of gossip-discovery come from the files in docs/deploy.
 spring:
   main.banner-mode: "off"
-  # The timeouts of docs/guide/deploy.md. There is no retry, which would hide failed calls.
+  # The timeouts of docs/guide/deploy.md. The application adds no retry, which would hide failed calls.
   http.clients:
     connect-timeout: 1s
     read-timeout: 5s

@@ -149,11 +149,6 @@ public record NodeConfig(
         return security(new SecurityConfig(SecurityMode.AUTO, List.of(key), ""));
     }
 
-    /** Disables encryption, even on non-loopback addresses. Use only on trusted networks. */
-    public NodeConfig withoutEncryption() {
-        return security(new SecurityConfig(SecurityMode.NONE, List.of(), ""));
-    }
-
     /** Changes one setting. It is compared with the others only in {@link #checked}. */
     public <T> NodeConfig with(Setting<T> setting, T value) {
         setting.check(value);

@@ -103,7 +103,7 @@ class StartTest {
     void aWildcardNeedsAnAdvertisedAddress() {
         BindConfig all =
                 NodeConfig.lan().bind().withAddress("0.0.0.0").withAdvertisedAddress("127.0.0.1");
-        NodeConfig config = config(all).withoutEncryption();
+        NodeConfig config = config(all).security(it -> it.withMode(SecurityMode.NONE));
         GossipDiscovery one = nodes.add(RunningNode.start(config));
         GossipDiscovery two = nodes.start(one);
         Nodes.awaitAllKnown(one, two);

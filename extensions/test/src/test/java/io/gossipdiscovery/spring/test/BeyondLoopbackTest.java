@@ -7,6 +7,7 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
@@ -37,7 +38,8 @@ class BeyondLoopbackTest {
     private static final String METADATA_ADDRESS = "169.254.169.254";
 
     private final MemoryNetwork network = new MemoryNetwork();
-    private final NodeConfig plain = NodeConfig.local().withoutEncryption();
+    private final NodeConfig plain =
+            NodeConfig.local().security(it -> it.withMode(SecurityMode.NONE));
     private NodeLifecycle node;
 
     @AfterEach

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.cli.internal.command;
 
+import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
@@ -42,6 +43,7 @@ record LaneCheck(String lane, List<String> services, Instant since) {
         List<Address> callers =
                 view.members().stream()
                         .filter(it -> CallSurvey.mayRun(it, view.catalog()))
+                        .filter(it -> it.lane().map(lane::equals).orElse(true))
                         .map(it -> it.id().address())
                         .toList();
         Map<Address, Reply> replies = cluster.ask(callers, this::ask);
@@ -53,20 +55,10 @@ record LaneCheck(String lane, List<String> services, Instant since) {
                     replies.values().stream()
                             .map(it -> it.callsTo(name))
                             .reduce(CallCounts.NONE, CallCounts::plus);
-            // Callers count nothing for a lane while it has no instance.
-            boolean hasRun =
-                    view.catalog().inLane(service, lane).stream()
-                            .anyMatch(
-                                    it ->
-                                            it.node()
-                                                    .started()
-                                                    .isBefore(since.plusSeconds(MARGIN_SECONDS)));
-            String text =
-                    !hasRun
-                            ? TOO_YOUNG
-                            : sum.calls() == 0 ? NOT_CALLED : "%s: %s of %s calls failed.";
-            lines.add(text.formatted(name, sum.errors(), sum.calls()));
-            hasPassed &= hasRun && sum.calls() > 0 && sum.errors() == 0;
+            boolean hasRun = view.catalog().inLane(service, lane).stream().anyMatch(this::hasRun);
+            lines.add(hasRun ? describe(name, sum) : TOO_YOUNG.formatted(name));
+            // A time limiter hides a call that hangs, without ending it.
+            hasPassed &= hasRun && sum.calls() > 0 && sum.errors() + sum.waiting() == 0;
         }
         replies.values().removeIf(it -> it.report.isTruncated());
         List<String> unknown =
@@ -79,6 +71,22 @@ record LaneCheck(String lane, List<String> services, Instant since) {
                     "Calls may be missing: no complete answer from " + Answer.names(unknown) + ".");
         }
         return new Answer(hasPassed, unknown.isEmpty(), lines, lines);
+    }
+
+    /**
+     * Callers count nothing for a lane while it has no instance. The given time may be rounded
+     * down.
+     */
+    private boolean hasRun(CatalogEntry preview) {
+        return preview.node().started().isBefore(since.plusSeconds(1));
+    }
+
+    private static String describe(String name, CallCounts sum) {
+        String waiting = sum.waiting() == 0 ? "" : " Still waiting: " + sum.waiting() + ".";
+        return sum.calls() + sum.waiting() == 0
+                ? NOT_CALLED.formatted(name)
+                : "%s: %s of %s calls failed.%s"
+                        .formatted(name, sum.errors(), sum.calls(), waiting);
     }
 
     /** Each node gets its own age, because its request may have waited for those of others. */

@@ -24,7 +24,7 @@ import java.util.Map;
 @Command(
         name = "lane",
         description = {
-            "Prints the header that marks a request for a lane. It needs the key of the cluster.",
+            "Prints the header that marks a request for a lane. That needs the key of the cluster.",
             "No shared instance of the given services answers a request with that header.",
             "The header is a credential that is valid for as long as that key is.",
             "The answer is no if the lane lacks one of the services, but the header is still printed."
