@@ -89,6 +89,16 @@ class LaneCommandTest {
     }
 
     @Test
+    void aCallThatHangsFailsTheCheck() {
+        Balancer<String> balancer = balancerOf(shared);
+        call(balancer, Outcome.SUCCESS, 0);
+        balancer.start("10.0.0.1", System.nanoTime());
+
+        assertThat(check(start, "orders").code()).isOne();
+        assertThat(check(start, "orders").out()).contains("Still waiting: 1.");
+    }
+
+    @Test
     void theCallsOfAnEarlierRunDoNotCount() {
         Balancer<String> balancer = balancerOf(shared);
         call(balancer, Outcome.ERROR, 20);
