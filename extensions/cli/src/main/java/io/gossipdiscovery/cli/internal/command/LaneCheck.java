@@ -74,11 +74,11 @@ record LaneCheck(String lane, List<String> services, Instant since) {
     }
 
     /**
-     * Callers count nothing for a lane while it has no instance. The given time may be rounded
-     * down.
+     * Callers count nothing for a lane while it has no instance. The given time is rounded, and
+     * comes from another clock.
      */
     private boolean hasRun(CatalogEntry preview) {
-        return preview.node().started().isBefore(since.plusSeconds(1));
+        return preview.node().started().isBefore(since.plusSeconds(MARGIN_SECONDS));
     }
 
     private static String describe(String name, CallCounts sum) {
