@@ -21,7 +21,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /**
  * Keeps a {@link TrackedInstance} for each instance of a service, and groups the instances that are
@@ -238,13 +237,22 @@ final class InstanceTable<T> {
      */
     List<T> intern(List<T> left) {
         for (Offered<T> known : filtered) {
-            if (known.instances.size() == left.size()
-                    && IntStream.range(0, left.size())
-                            .allMatch(i -> known.instances.get(i) == left.get(i))) {
+            if (hasSameObjects(known.instances, left)) {
                 return known.instances;
             }
         }
         return left;
+    }
+
+    /**
+     * Starts at the end, which makes Spring's lazy weighted list compute its entries in one step.
+     */
+    private static boolean hasSameObjects(List<?> a, List<?> b) {
+        boolean isSame = a.size() == b.size();
+        for (int i = a.size() - 1; isSame && i >= 0; i--) {
+            isSame = a.get(i) == b.get(i);
+        }
+        return isSame;
     }
 
     private List<Member<T>> withoutEjected(List<Member<T>> all) {

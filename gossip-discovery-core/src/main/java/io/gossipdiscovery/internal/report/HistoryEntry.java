@@ -69,7 +69,7 @@ public record HistoryEntry(
         OUTLIER,
         /**
          * This node has found that too many calls to a service fail, are declined or are slow.
-         * Recorded at most once per service in ten minutes.
+         * Recorded at most once per service and severity in ten minutes.
          */
         CALLS_FAILED,
 

@@ -89,10 +89,11 @@ class CallGraphEndpointTest {
         for (ConfigurableApplicationContext it : all) {
             await().atMost(LIMIT)
                     .untilAsserted(
-                            () ->
-                                    assertThat(diagnosis(it, "[*].affected[*]"))
-                                            .containsExactly("orders", "shop", "gateway"));
-            assertThat(diagnosis(it, "[*].subject")).containsExactly("stock");
+                            () -> {
+                                assertThat(diagnosis(it, "[*].affected[*]"))
+                                        .containsExactly("orders", "shop", "gateway");
+                                assertThat(diagnosis(it, "[*].subject")).containsExactly("stock");
+                            });
         }
         assertThat(JsonPath.<List<String>>read(get(all.get(3), ""), "$.problems")).isEmpty();
 
@@ -104,7 +105,9 @@ class CallGraphEndpointTest {
                             JsonPath.<List<String>>read(
                                     get(it, ""),
                                     "$.events[?(@.service == 'stock' && @.kind =~ /CALLS_.*/)].kind"))
-                    .containsExactly("CALLS_FAILED");
+                    .as("one entry, and a second if the outage was amber before it became red")
+                    .hasSizeBetween(1, 2)
+                    .containsOnly("CALLS_FAILED");
         }
     }
 
