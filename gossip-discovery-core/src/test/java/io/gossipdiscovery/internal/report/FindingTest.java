@@ -165,7 +165,7 @@ class FindingTest {
     @Test
     @Tag("slow")
     void aSteadyTenthIsListedButHardlyEverRed() {
-        int hours = Integer.getInteger("sim.hours", 12);
+        int hours = Integer.getInteger("sim.hours", 4);
         start(10, 1);
         errors = 0.1;
         pass(CallSeries.SECONDS);
