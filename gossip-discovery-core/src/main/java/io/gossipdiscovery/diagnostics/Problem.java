@@ -17,9 +17,9 @@ import java.util.regex.Matcher;
  *
  * @param subject the name of the service, application, instance, zone or site that the summary is
  *     about. For a problem of a node, it is the address of that node
- * @param affectsCalls whether calls are seriously affected now. A share of calls counts if most of
- *     them fail. In a node's {@linkplain Diagnostics#problems own list}, only the calls of its
- *     application count
+ * @param affectsCalls whether calls are seriously affected now. For a problem about a share of
+ *     calls, this means that most calls fail. In a node's {@linkplain Diagnostics#problems own
+ *     list}, only the calls of its application count
  * @param summary one English sentence, such as "24 % of the calls to stock fail."
  * @param detail the evidence, the effect or what to do, in English sentences
  * @param since when the fault began, by the clock of this node, or null if that is unknown

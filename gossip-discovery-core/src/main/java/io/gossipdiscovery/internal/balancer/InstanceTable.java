@@ -64,8 +64,8 @@ final class InstanceTable<T> {
     private final Map<CandidateSubset, Offered<T>> offers = new EnumMap<>(CandidateSubset.class);
 
     /**
-     * The same for the latest lists that the routing rules have made. With weights, these have
-     * thousands of entries.
+     * Caches the levels of the latest lists that the routing rules have made. With weights, these
+     * have thousands of entries.
      */
     private final List<Offered<T>> filtered = new CopyOnWriteArrayList<>();
 

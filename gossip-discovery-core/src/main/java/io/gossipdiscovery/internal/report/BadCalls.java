@@ -42,8 +42,8 @@ record BadCalls(
     }
 
     /**
-     * Returns all members of an application if their sum has a finding, unless that is due to
-     * single members most of whose calls fail.
+     * Returns the members of an application whose calls may be bad. If most calls of some members
+     * fail while their siblings succeed, only those members are returned.
      */
     private static List<MemberCalls> suspectsIn(List<MemberCalls> application, Measure measure) {
         Predicate<MemberCalls> mostlyFails =
@@ -82,8 +82,8 @@ record BadCalls(
     }
 
     /**
-     * Members that hardly call any more still remember an outage that the others have shared, and
-     * have seen end.
+     * Returns whether the other members have had the same outage. It has then ended, and a member
+     * that has hardly called since does not know that yet.
      */
     private static boolean haveRecovered(Finding finding, List<MemberCalls> others) {
         List<Share> shares = sharesDuring(finding, others);

@@ -28,9 +28,10 @@ public record CallReport(String application, List<Callee> services, boolean isTr
     /** The maximum number of faulty instances of all services together. */
     public static final int MAX_FAULTS = 32;
 
-    /** A report with more buckets for a service, or with a greater number, is invalid. */
+    /** A report with more buckets for one service is invalid. */
     private static final int MAX_BUCKETS = 64;
 
+    /** A report with a greater duration or count is invalid, so that sums cannot overflow. */
     private static final long MAX_NUMBER = 1L << 44;
 
     public static final CallReport EMPTY = new CallReport("", List.of(), false);

@@ -269,8 +269,8 @@ public final class CallSurvey {
     }
 
     /**
-     * Calls leave healthy instances for the fallback only after errors, and those are judged by
-     * themselves.
+     * A detour from healthy instances to the fallback is not reported, because the errors that
+     * cause it have their own entry.
      */
     private Optional<Problem> detour(String service, List<MemberCalls> all) {
         boolean isHealthy = CatalogProblems.isHealthy(catalog.all(service));

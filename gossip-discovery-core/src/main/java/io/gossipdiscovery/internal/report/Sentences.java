@@ -31,7 +31,7 @@ public final class Sentences {
         return parts.isEmpty() ? last : String.join(", ", parts) + " and " + last;
     }
 
-    /** Returns a text such as "24 %". Only none is 0 %, and only all are 100 %. */
+    /** Returns a text such as "24 %". A share is never rounded to 0 % or to 100 %. */
     public static String percentage(long part, long all) {
         long percent = Math.round(100.0 * part / all);
         return part > 0 && percent == 0 ? "<1 %" : Math.min(percent, part < all ? 99 : 100) + " %";

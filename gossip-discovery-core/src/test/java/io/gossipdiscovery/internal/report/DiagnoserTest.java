@@ -233,6 +233,27 @@ class DiagnoserTest {
     }
 
     @Test
+    void declinedCallsBecomeNormalOnceTheWindowHasNoEarlierOnes() {
+        work("orders-1 tax");
+        routes.put(List.of("orders-1", "tax"), Outcome.DECLINED);
+        pass(14 * 60);
+        assertThat(diagnose())
+                .map(Problem::summary)
+                .containsExactly("100 % of the calls to tax are declined.");
+
+        pass(61);
+
+        assertThat(diagnose()).isEmpty();
+        assertThat(survey().callGraph().services())
+                .singleElement()
+                .satisfies(
+                        it ->
+                                assertThat(it.lastMinute().declined())
+                                        .isPositive()
+                                        .isEqualTo(it.lastMinute().calls()));
+    }
+
+    @Test
     void onlyARolloutAtThatTimeIsMentioned() {
         work("orders-1 tax", "shop-1 cart");
         start("cart-2");

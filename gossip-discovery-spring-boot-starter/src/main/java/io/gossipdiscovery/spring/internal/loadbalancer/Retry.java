@@ -14,12 +14,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The rule that decides, for all clients and gateways, which failures allow a second attempt, and
- * where that attempt may go. The caller checks that the request itself can be repeated.
+ * The rule that decides, for all clients and gateways, which failures allow a retry, and where that
+ * retry may go. The caller checks that the request itself can be repeated.
  *
  * @param failed the address of the first attempt
  * @param wasConnected whether the first attempt may have reached the instance
- * @param destinations the addresses that may get the second attempt
+ * @param destinations the addresses that may get the retry
  */
 record Retry(Target failed, boolean wasConnected, Predicate<Target> destinations) {
     /**

@@ -31,7 +31,7 @@ final class WebClientAttempt {
      * Wraps an HTTP exchange so that it runs with a new {@code WebClientAttempt} in its Reactor
      * context. If the exchange is cancelled, the call is reported as finished.
      *
-     * @param retry null unless this is the second attempt of the built-in retry
+     * @param retry null unless this is the built-in retry
      */
     static <T> Mono<T> of(@Nullable Retry retry, Supplier<Mono<T>> exchange) {
         return Mono.deferContextual(

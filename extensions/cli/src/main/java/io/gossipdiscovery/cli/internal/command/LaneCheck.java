@@ -74,8 +74,8 @@ record LaneCheck(String lane, List<String> services, Instant since) {
     }
 
     /**
-     * Callers count nothing for a lane while it has no instance. The given time is rounded, and
-     * comes from another clock.
+     * Returns whether a preview has run since the given time, because callers count nothing for a
+     * lane without instances. The margin allows for rounding and for different clocks.
      */
     private boolean hasRun(CatalogEntry preview) {
         return preview.node().started().isBefore(since.plusSeconds(MARGIN_SECONDS));

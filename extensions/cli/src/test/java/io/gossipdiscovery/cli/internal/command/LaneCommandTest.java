@@ -101,8 +101,8 @@ class LaneCommandTest {
     @Test
     void theCallsOfAnEarlierRunDoNotCount() {
         Balancer<String> balancer = balancerOf(shared);
-        call(balancer, Outcome.ERROR, 20);
-        call(balancer, Outcome.SUCCESS, 20);
+        call(balancer, Outcome.ERROR, 300);
+        call(balancer, Outcome.SUCCESS, 300);
 
         assertThat(check(start, "orders").code()).isOne();
         assertThat(check(start, "orders").out()).contains("Run the direct caller in the lane too");
