@@ -1,10 +1,10 @@
 package io.gossipdiscovery.internal.swim.message;
 
+import io.gossipdiscovery.internal.common.Hashes;
+
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * One fact that a member announces, as bytes that the protocol stores and passes on without reading
@@ -57,10 +57,6 @@ public final class MetadataRecord {
      * other bytes that have the same hash.
      */
     static long hash(byte[] bytes) {
-        try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(bytes)).getLong();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every JDK has SHA-256", e);
-        }
+        return ByteBuffer.wrap(Hashes.sha256(bytes)).getLong();
     }
 }

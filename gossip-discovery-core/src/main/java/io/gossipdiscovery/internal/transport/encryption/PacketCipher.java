@@ -297,7 +297,7 @@ public final class PacketCipher {
         try {
             return Cipher.getInstance("AES/GCM/NoPadding");
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Every JDK has AES/GCM/NoPadding", e);
+            throw new IllegalStateException(e);
         }
     }
 }

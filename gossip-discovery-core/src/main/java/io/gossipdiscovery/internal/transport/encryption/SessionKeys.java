@@ -33,7 +33,7 @@ final class SessionKeys {
         try {
             hmac = Mac.getInstance("HmacSHA256");
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Every JDK has HmacSHA256", e);
+            throw new IllegalStateException(e);
         }
     }
 

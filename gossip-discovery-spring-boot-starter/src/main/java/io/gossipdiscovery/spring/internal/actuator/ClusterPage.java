@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
+import io.gossipdiscovery.internal.common.Hashes;
+
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
@@ -8,8 +10,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
@@ -73,13 +73,8 @@ final class ClusterPage {
     }
 
     private static String hash(MatchResult element) {
-        try {
-            byte[] content = element.group(1).getBytes(StandardCharsets.UTF_8);
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(content);
-            return "'sha256-" + Base64.getEncoder().encodeToString(hash) + "'";
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("Java always has SHA-256", e);
-        }
+        byte[] hash = Hashes.sha256(element.group(1).getBytes(StandardCharsets.UTF_8));
+        return "'sha256-" + Base64.getEncoder().encodeToString(hash) + "'";
     }
 
     /** Includes the page's resources in native images. Registered in {@code aot.factories}. */

@@ -230,8 +230,8 @@ public record GossipDiscoveryProperties(
      *     cannot connect. The instance returns earlier as soon as a check connects. 0 turns this
      *     off.
      * @param retry Whether a GET, HEAD or OPTIONS request is sent to another instance, once, if the
-     *     connection failed, or if the request timed out at an instance that gossip suspects or has
-     *     removed.
+     *     connection failed or broke, or if the request timed out at an instance that gossip
+     *     suspects or has removed.
      * @param choice How an instance is chosen within a priority. 'adaptive' is round robin in which
      *     calls move from a failing or overloaded instance to a better one. 'round-robin' never
      *     does that. A balancer that the application defines is used in both cases.

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.bridge.internal.access;
 
 import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.common.Hashes;
 import io.gossipdiscovery.internal.common.SecretFile;
 
 import org.jspecify.annotations.Nullable;
@@ -8,8 +9,6 @@ import org.slf4j.Logger;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -115,11 +114,6 @@ public final class Tokens {
     }
 
     private static String hash(String token) {
-        try {
-            MessageDigest sha = MessageDigest.getInstance("SHA-256");
-            return HexFormat.of().formatHex(sha.digest(token.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every JDK has SHA-256", e);
-        }
+        return HexFormat.of().formatHex(Hashes.sha256(token.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -1,12 +1,11 @@
 package io.gossipdiscovery.sites.internal.link;
 
 import io.gossipdiscovery.internal.catalog.records.InstanceCodec;
+import io.gossipdiscovery.internal.common.Hashes;
 import io.gossipdiscovery.model.Instance;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -44,11 +43,7 @@ public final class InstanceBatches {
     /** The first 16 bytes of a SHA-256 hash. */
     public record Hash(long high, long low) {
         static Hash of(byte[] bytes) {
-            try {
-                return read(ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(bytes)));
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("Every JDK has SHA-256", e);
-            }
+            return read(ByteBuffer.wrap(Hashes.sha256(bytes)));
         }
 
         static Hash read(ByteBuffer in) {

@@ -1,7 +1,8 @@
 package io.gossipdiscovery.sites.internal.link;
 
+import io.gossipdiscovery.internal.common.Hashes;
+
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
@@ -9,7 +10,6 @@ import java.util.List;
 
 import javax.crypto.BadPaddingException;
 import javax.crypto.Cipher;
-import javax.crypto.Mac;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
@@ -67,14 +67,7 @@ public final class LinkCipher {
     }
 
     private static byte[] derive(byte[] secret, String purpose) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(secret, "HmacSHA256"));
-            return mac.doFinal(
-                    ("gossip-discovery link " + purpose).getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Every JDK has HmacSHA256", e);
-        }
+        return Hashes.hmacSha256(secret, "gossip-discovery link " + purpose);
     }
 
     public byte[] encrypt(byte[] content) {
