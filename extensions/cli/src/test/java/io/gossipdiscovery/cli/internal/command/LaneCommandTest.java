@@ -79,13 +79,11 @@ class LaneCommandTest {
     void eachNamedServiceNeedsACallAndNoCallMayFail() {
         call(balancerOf(shared), Outcome.DECLINED, 0);
 
-        assertThat(check(start, "ORDERS").out()).contains("0 of 1 calls failed");
-        assertThat(check(start, "orders").code()).isZero();
-        assertThat(check(start, "stock orders").code()).isOne();
+        awaitCheck("ORDERS", 0, "0 of 1 calls failed");
+        awaitCheck("stock orders", 1, "0 of 1 calls failed");
 
         call(balancerOf(inLane), Outcome.ERROR, 0);
-        assertThat(check(start, "orders").out()).contains("orders@pr-42: 1 of 2 calls failed.");
-        assertThat(check(start, "orders").code()).isOne();
+        awaitCheck("orders", 1, "orders@pr-42: 1 of 2 calls failed.");
     }
 
     @Test
@@ -94,8 +92,7 @@ class LaneCommandTest {
         call(balancer, Outcome.SUCCESS, 0);
         balancer.start("10.0.0.1", System.nanoTime());
 
-        assertThat(check(start, "orders").code()).isOne();
-        assertThat(check(start, "orders").out()).contains("Still waiting: 1.");
+        awaitCheck("orders", 1, "Still waiting: 1.");
     }
 
     @Test
@@ -108,8 +105,7 @@ class LaneCommandTest {
         assertThat(check(start, "orders").out()).contains("Run the direct caller in the lane too");
 
         call(balancer, Outcome.SUCCESS, 0);
-        assertThat(check(start, "orders").code()).isZero();
-        assertThat(check(start, "orders").out()).contains("0 of 1 calls failed");
+        awaitCheck("orders", 0, "0 of 1 calls failed");
 
         call(balancer, Outcome.SUCCESS, 0);
         assertThat(check(Instant.now(), "orders").code()).as("the next run").isOne();
@@ -126,7 +122,7 @@ class LaneCommandTest {
         inLane.diagnostics().setLaneCalls(() -> tooMany);
         assertThat(check(start, "orders").code()).isEqualTo(3);
         inLane.diagnostics().setLaneCalls(Map::of);
-        assertThat(check(start, "orders").code()).isZero();
+        awaitCheck("orders", 0, "0 of 1 calls failed");
 
         // The port of this instance stays open, so its application may still make calls.
         Instance shop = Instance.of("shop", "shop-1", "127.0.0.1", cluster.address(0).port());
@@ -151,6 +147,22 @@ class LaneCommandTest {
         TestCluster.await(() -> shared.catalog().lanes().isEmpty());
         assertThat(check(start, "orders").code()).isOne();
         assertThat(check(start, "orders").out()).contains("Has it crashed or restarted?");
+    }
+
+    /**
+     * Asks until the counts appear, because after a slow answer, the check cannot be sure that a
+     * call came after the start.
+     */
+    private void awaitCheck(String services, int code, String counts) {
+        TestCluster.await(
+                () -> {
+                    Result result = check(start, services);
+                    boolean hasCounts = result.out().contains(counts);
+                    if (hasCounts) {
+                        assertThat(result.code()).as(result.out()).isEqualTo(code);
+                    }
+                    return hasCounts;
+                });
     }
 
     private Result check(Instant start, String services) {
