@@ -89,7 +89,7 @@ record Page(Path repository) {
                         CHART_WIDTH,
                         List.of(
                                 new BarChart.Panel(
-                                        "The same Spring Boot application with default settings and no retry",
+                                        "The same Spring Boot application with each client's default settings",
                                         failed)))
                 .write(repository.resolve("docs/images"), "registries");
     }
