@@ -26,9 +26,4 @@ public record TcpLimits(
 
     public static final TcpLimits DEFAULT =
             new TcpLimits(Duration.ofSeconds(5), Duration.ofSeconds(2), 256, 64, 256, 64);
-
-    public TcpLimits withFrameTimeout(Duration frameTimeout) {
-        return new TcpLimits(
-                frameTimeout, connectTimeout, inbound, inboundPerHost, outbound, lifelines);
-    }
 }

@@ -3,6 +3,7 @@ package io.gossipdiscovery.internal.node;
 import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 import static io.gossipdiscovery.internal.node.Nodes.awaitListed;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
+import static io.gossipdiscovery.internal.transport.TestTcpLimits.withFrameTimeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -148,7 +149,7 @@ class HostileInputTest {
                 RunningNode.start(
                         config,
                         List.of(),
-                        Network.sockets(TcpLimits.DEFAULT.withFrameTimeout(frameTimeout))));
+                        Network.sockets(withFrameTimeout(TcpLimits.DEFAULT, frameTimeout))));
     }
 
     private static SortedMap<String, Long> rejections(GossipDiscovery node) {

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.internal.transport;
 
+import static io.gossipdiscovery.internal.transport.TestTcpLimits.withFrameTimeout;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.message.DropReason;
@@ -23,7 +25,7 @@ import java.util.List;
 class HostileConnectionsTest {
     /** No timeout makes room during a test. */
     private static final TcpLimits PATIENT =
-            TcpLimits.DEFAULT.withFrameTimeout(Duration.ofHours(1));
+            withFrameTimeout(TcpLimits.DEFAULT, Duration.ofHours(1));
 
     private static final byte[] LARGE =
             Frame.PACKET.wrap(ByteBuffer.allocate(WireFormat.MAX_TCP_BYTES)).array();
@@ -73,7 +75,7 @@ class HostileConnectionsTest {
 
     @Test
     void aSlowSenderDoesNotExtendItsTime() throws IOException {
-        RecordingEnd node = end(TcpLimits.DEFAULT.withFrameTimeout(Duration.ofMillis(300)));
+        RecordingEnd node = end(withFrameTimeout(TcpLimits.DEFAULT, Duration.ofMillis(300)));
         Socket stranger = connect(node);
         stranger.getOutputStream().write(LARGE, 0, 10);
         Await.until("it is closed", () -> !canWrite(stranger));

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.internal.transport;
 
 import static io.gossipdiscovery.internal.transport.RecordingEnd.REFUSING;
+import static io.gossipdiscovery.internal.transport.TestTcpLimits.withFrameTimeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -354,7 +355,7 @@ class TransportTest {
         }
 
         Limit frameTimeout(Duration timeout) {
-            limits = limits.withFrameTimeout(timeout);
+            limits = withFrameTimeout(limits, timeout);
             return this;
         }
 
