@@ -34,10 +34,12 @@ record LaneCheck(String lane, List<String> services, Instant since) {
      */
     private static final int MARGIN_SECONDS = 3;
 
+    private static final String COUNTS =
+            "%s: %s of %s calls failed. Declined (3xx or 4xx): %s. Over 1 s: %s. Still waiting: %s.";
     private static final String NOT_CALLED =
-            "No caller has reported a call to %s, so the tests may have reached the shared code. A caller can lose the mark on another thread. Run the direct caller in the lane too, because an instance in a lane marks all its calls. If that caller is the front service, test through its link.";
+            "No caller has reported a call to %s, so the tests may have reached the shared code. A caller can lose the mark on another thread. Run the direct caller in the lane too, because an instance in a lane marks all its calls. If that caller is the front service, test through its link, and do not name it in this check.";
     private static final String TOO_YOUNG =
-            "No instance of %s has been running since the given time, so its calls are unknown. Has it crashed or restarted?";
+            "No instance of %s has been running since the given time, so its calls are unknown. Has it crashed or restarted, or is a name misspelled?";
 
     Answer run(ClusterClient cluster, ClusterView view) throws InterruptedException {
         List<Address> callers =
@@ -81,12 +83,19 @@ record LaneCheck(String lane, List<String> services, Instant since) {
         return preview.node().started().isBefore(since.plusSeconds(MARGIN_SECONDS));
     }
 
+    /**
+     * Declined and slow calls pass, but are shown because a fallback method may have hidden them.
+     */
     private static String describe(String name, CallCounts sum) {
-        String waiting = sum.waiting() == 0 ? "" : " Still waiting: " + sum.waiting() + ".";
         return sum.calls() + sum.waiting() == 0
                 ? NOT_CALLED.formatted(name)
-                : "%s: %s of %s calls failed.%s"
-                        .formatted(name, sum.errors(), sum.calls(), waiting);
+                : COUNTS.formatted(
+                        name,
+                        sum.errors(),
+                        sum.calls(),
+                        sum.declined(),
+                        sum.over1s(),
+                        sum.waiting());
     }
 
     /** Each node gets its own age, because its request may have waited for those of others. */

@@ -79,7 +79,7 @@ class LaneCommandTest {
     void eachNamedServiceNeedsACallAndNoCallMayFail() {
         call(balancerOf(shared), Outcome.DECLINED, 0);
 
-        awaitCheck("ORDERS", 0, "0 of 1 calls failed");
+        awaitCheck("ORDERS", 0, "0 of 1 calls failed. Declined (3xx or 4xx): 1. Over 1 s: 0.");
         awaitCheck("stock orders", 1, "0 of 1 calls failed");
 
         call(balancerOf(inLane), Outcome.ERROR, 0);
@@ -93,6 +93,16 @@ class LaneCommandTest {
         balancer.start("10.0.0.1", System.nanoTime());
 
         awaitCheck("orders", 1, "Still waiting: 1.");
+    }
+
+    @Test
+    void aSlowCallPassesAndIsShown() {
+        long now = System.nanoTime();
+        balancerOf(shared)
+                .start("10.0.0.1", now - Duration.ofMillis(1500).toNanos())
+                .end(Outcome.SUCCESS, now);
+
+        awaitCheck("orders", 0, "Over 1 s: 1.");
     }
 
     @Test
@@ -146,7 +156,7 @@ class LaneCommandTest {
         inLane.close();
         TestCluster.await(() -> shared.catalog().lanes().isEmpty());
         assertThat(check(start, "orders").code()).isOne();
-        assertThat(check(start, "orders").out()).contains("Has it crashed or restarted?");
+        assertThat(check(start, "orders").out()).contains("Has it crashed or restarted");
     }
 
     /**
