@@ -247,11 +247,6 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
         return seeds;
     }
 
-    @Override
-    public Map<String, String> environment() {
-        return environment;
-    }
-
     ParameterException wrongUsage(String message) {
         return new ParameterException(spec.commandLine(), message);
     }

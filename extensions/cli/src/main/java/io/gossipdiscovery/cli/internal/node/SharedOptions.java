@@ -3,7 +3,6 @@ package io.gossipdiscovery.cli.internal.node;
 import io.gossipdiscovery.internal.config.NodeConfig;
 
 import java.util.List;
-import java.util.Map;
 
 /** The options that all commands have. Only this library implements this interface. */
 public interface SharedOptions {
@@ -16,7 +15,4 @@ public interface SharedOptions {
 
     /** Returns the seeds as the user wrote them. */
     List<String> seeds();
-
-    /** Returns the environment variables. */
-    Map<String, String> environment();
 }

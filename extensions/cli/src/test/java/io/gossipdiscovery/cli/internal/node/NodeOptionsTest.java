@@ -9,11 +9,9 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 import java.util.List;
-import java.util.Map;
 
 class NodeOptionsTest {
-    private record Seeds(List<String> seeds, Map<String, String> environment)
-            implements SharedOptions {
+    private record Seeds(List<String> seeds) implements SharedOptions {
         @Override
         public NodeConfig applyTo(NodeConfig preset) {
             return preset;
@@ -21,8 +19,7 @@ class NodeOptionsTest {
     }
 
     private static NodeConfig config(List<String> seeds, String... options) {
-        return CommandLine.populateCommand(new NodeOptions(), options)
-                .config(new Seeds(seeds, Map.of()));
+        return CommandLine.populateCommand(new NodeOptions(), options).config(new Seeds(seeds));
     }
 
     @Test
