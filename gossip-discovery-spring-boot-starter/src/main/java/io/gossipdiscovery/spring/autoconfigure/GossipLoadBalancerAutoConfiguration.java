@@ -26,7 +26,7 @@ import org.springframework.context.annotation.Bean;
 
 /**
  * Makes Spring Cloud LoadBalancer avoid instances whose recent calls failed or were slow. It also
- * retries a safe request, such as a GET, on another instance if the client cannot connect.
+ * retries a safe request, such as a GET, on another instance if the first one has gone.
  *
  * @since 0.1.0
  */
