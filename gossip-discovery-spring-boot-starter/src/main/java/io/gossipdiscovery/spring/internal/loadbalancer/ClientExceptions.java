@@ -84,9 +84,12 @@ final class ClientExceptions {
     /** The methods of the JDK in which a socket connects. */
     private static final Set<String> CONNECTING = Set.of("connect", "connect0", "finishConnect");
 
-    /** The classes of the JDK that report a broken connection with a plain {@link IOException}. */
-    private static final String JDK_CONNECTIONS =
-            "(sun\\.nio\\.ch|jdk\\.internal\\.net\\.http)\\..*";
+    /**
+     * The classes of the JDK and of Reactor Netty that report a broken connection with a plain
+     * {@link IOException}.
+     */
+    private static final String CONNECTION_CLASSES =
+            "(sun\\.nio\\.ch|jdk\\.internal\\.net\\.http|reactor\\.netty)\\..*";
 
     private static final boolean HAS_WEB_CLIENT =
             ClassUtils.isPresent(
@@ -136,7 +139,8 @@ final class ClientExceptions {
         return root.getClass() == IOException.class
                         && Arrays.stream(root.getStackTrace())
                                 .limit(1)
-                                .noneMatch(frame -> frame.getClassName().matches(JDK_CONNECTIONS))
+                                .noneMatch(
+                                        frame -> frame.getClassName().matches(CONNECTION_CLASSES))
                 || causes(exception).stream()
                         .flatMap(it -> Arrays.stream(it.getStackTrace()))
                         .anyMatch(
@@ -153,7 +157,9 @@ final class ClientExceptions {
         List<Throwable> causes = causes(exception);
         return isAbout(called, exception, isGateway)
                 && causes.stream().noneMatch(ClientExceptions::hasStoppedWaiting)
-                && causes.stream().anyMatch(it -> name(it).matches("(Aborted|Eof)Exception"));
+                && causes.stream()
+                        .anyMatch(
+                                it -> name(it).matches("(Aborted|Eof|AsynchronousClose)Exception"));
     }
 
     private static boolean isFromTransport(Throwable cause) {

@@ -21,6 +21,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketTimeoutException;
+import java.nio.channels.AsynchronousCloseException;
+import java.nio.channels.ClosedByInterruptException;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
@@ -85,8 +87,21 @@ class RetryRuleTest {
         assertThat(after(closed, HEALTHY).wasConnected()).isTrue();
     }
 
+    /** Jetty and Reactor Netty throw these if the instance dies just as they take a connection. */
+    @Test
+    void aPooledConnectionThatHasJustClosedCountsAsBroken() {
+        String pool = "reactor.netty.resources.DefaultPooledConnectionProvider$DisposableAcquire";
+        Exception ofReactor = new IOException("Error while acquiring");
+        ofReactor.setStackTrace(
+                new StackTraceElement[] {new StackTraceElement(pool, "run", null, 0)});
+
+        assertThat(after(ofReactor, HEALTHY).wasConnected()).isTrue();
+        assertThat(after(new AsynchronousCloseException(), HEALTHY).wasConnected()).isTrue();
+    }
+
     @Test
     void aCancelledCallIsNotRetried() {
+        assertThat(after(new ClosedByInterruptException(), SUSPECT)).isNull();
         assertThat(after(new IOException(new InterruptedException()), SUSPECT)).isNull();
         assertThat(after(new IOException(new CancellationException()), SUSPECT)).isNull();
         assertThat(after(new InterruptedIOException(), SUSPECT)).isNull();
