@@ -9,7 +9,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossipdiscovery.GossipConfig;
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.model.ExternalState;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.processes.ChildProcess;
+import io.gossipdiscovery.spring.node.GossipNode;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -100,6 +105,7 @@ class LostInstanceTest {
                 for (Fault fault : Fault.values()) {
                     scenario.loseAThirdInstance(fault);
                 }
+                scenario.callAnUnreachablePort();
                 System.exit(0);
             } catch (Exception | AssertionError e) {
                 e.printStackTrace();
@@ -121,10 +127,7 @@ class LostInstanceTest {
                 switch (fault) {
                     case KILLED -> victim.kill();
                     case FROZEN -> victim.freeze();
-                    case CUT_OFF ->
-                            ChildProcess.runOrFail(
-                                    DROP.formatted(host),
-                                    List.of(ChildProcess.tool("nft"), "-f", "-"));
+                    case CUT_OFF -> cutOff(host);
                 }
                 CompletableFuture.allOf(running, callWithEach()).join();
                 callWithEach().join();
@@ -132,6 +135,46 @@ class LostInstanceTest {
             System.out.println(fault + ": " + failures.size() + " calls failed: " + failures);
             assertThat(failures).noneMatch(it -> it.startsWith("GET"));
             assertThat(posts).isNotEmpty().doesNotHaveDuplicates();
+        }
+
+        /**
+         * Gossip suspects nothing here, so each client's connect timeout must be recognized as
+         * such.
+         */
+        private void callAnUnreachablePort() {
+            String host = "127.0.3.1";
+            cutOff(host);
+            failures.clear();
+            int port = 1;
+            for (String client : callers.byName.keySet()) {
+                // Each client gets a new port, because the previous one has been ejected.
+                Instance unreachable = Instance.of(SERVICE, "at-" + port, host, port++);
+                var application = callers.byName.get(client).application();
+                var instances =
+                        application.getBean(GossipNode.class).discovery().externalInstances();
+                FunctionCounter retries =
+                        application
+                                .getBean(MeterRegistry.class)
+                                .get("gossip.retries")
+                                .functionCounter();
+                double before = retries.count();
+
+                instances.register(unreachable, ExternalState.ELSEWHERE);
+                await(client)
+                        .atMost(LIMIT)
+                        .until(
+                                () -> {
+                                    call(client, "GET");
+                                    assertThat(failures).isEmpty();
+                                    return retries.count() > before;
+                                });
+                instances.deregister(unreachable.key());
+            }
+        }
+
+        private static void cutOff(String host) {
+            ChildProcess.runOrFail(
+                    DROP.formatted(host), List.of(ChildProcess.tool("nft"), "-f", "-"));
         }
 
         private ChildProcess start(String host, Semaphore gets) {

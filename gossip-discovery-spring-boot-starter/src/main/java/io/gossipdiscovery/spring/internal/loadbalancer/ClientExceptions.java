@@ -142,9 +142,7 @@ final class ClientExceptions {
                                 .noneMatch(
                                         frame -> frame.getClassName().matches(CONNECTION_CLASSES))
                 || causes(exception).stream()
-                        .flatMap(it -> Arrays.stream(it.getStackTrace()))
-                        .anyMatch(
-                                frame -> frame.getClassName().endsWith("HttpResponseInputStream"));
+                        .anyMatch(it -> isThrownIn(it, "HttpResponseInputStream"));
     }
 
     /**
@@ -234,14 +232,21 @@ final class ClientExceptions {
      * that body during the call, so a malformed upload must not count against the instance.
      */
     private static boolean isFromReadingTheRequest(Throwable cause) {
+        return REQUEST_BODIES.stream().anyMatch(it -> isThrownIn(cause, it));
+    }
+
+    private static boolean isThrownIn(Throwable cause, String className) {
         return Arrays.stream(cause.getStackTrace())
-                .anyMatch(frame -> REQUEST_BODIES.contains(frame.getClassName()));
+                .anyMatch(frame -> frame.getClassName().endsWith(className));
     }
 
     private static boolean isConnectTimeout(Throwable cause) {
         return cause instanceof HttpConnectTimeoutException
                 || name(cause).equals("ConnectTimeoutException")
-                || cause instanceof SocketTimeoutException && isFromConnecting(cause);
+                || cause instanceof SocketTimeoutException
+                        && (isFromConnecting(cause)
+                                || isThrownIn(
+                                        cause, "org.eclipse.jetty.io.ManagedSelector$Connect"));
     }
 
     /**
