@@ -34,11 +34,13 @@ import java.io.Closeable;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.lang.ref.Reference;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -215,9 +217,21 @@ class StrainedJvmTest {
                     // the node has closed it
                 }
             }
-            new NodeClient(NodeConfig.local().cluster("test")).members(address);
+            Await.until("the node answers", () -> answers(address));
             assertThat(node.diagnostics().counters()).containsEntry("failures", 0L);
             assertThat(node.diagnostics().counters().get("rejected.capacity")).isPositive();
+        }
+
+        /** On a busy machine, reading the strangers' bytes takes longer than a client waits. */
+        private static boolean answers(Address node) {
+            try {
+                new NodeClient(NodeConfig.local().cluster("test")).members(node);
+                return true;
+            } catch (SocketTimeoutException e) {
+                return false;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 
