@@ -158,7 +158,11 @@ final class Browser implements AutoCloseable {
         Map<String, Object> picture =
                 driver.executeCdpCommand(
                         "Page.captureScreenshot",
-                        Map.of("clip", driver.executeScript(area, first, last)));
+                        Map.of(
+                                "clip",
+                                driver.executeScript(area, first, last),
+                                "captureBeyondViewport",
+                                true));
         return Base64.getDecoder().decode((String) picture.get("data"));
     }
 
