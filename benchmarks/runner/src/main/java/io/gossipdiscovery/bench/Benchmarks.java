@@ -11,9 +11,7 @@ import io.gossipdiscovery.bench.cluster.IdleTraffic;
 import io.gossipdiscovery.bench.cluster.KilledNode;
 import io.gossipdiscovery.bench.cluster.LargeCluster;
 import io.gossipdiscovery.bench.cluster.LeavingNode;
-import io.gossipdiscovery.bench.cluster.MassLoss;
 import io.gossipdiscovery.bench.cluster.MetadataChange;
-import io.gossipdiscovery.bench.cluster.NodeAllocation;
 import io.gossipdiscovery.bench.cluster.Overload;
 import io.gossipdiscovery.bench.cluster.PacketLoss;
 import io.gossipdiscovery.bench.cluster.Partition;
@@ -51,7 +49,6 @@ public final class Benchmarks {
         all.put("partition", List.of(new Partition(32)));
         all.put("idle", List.of(new IdleTraffic(10), new IdleTraffic(32), new IdleTraffic(100)));
         all.put("1000-nodes", List.of(new LargeCluster(1_000)));
-        all.put("mass-loss", List.of(MassLoss.of(400), MassLoss.of(1_600)));
         all.put("overload", List.of(Overload.byStart(500), Overload.byStarvation(200)));
         all.put("outlier", List.of(new FaultyInstance()));
         for (Discovery discovery : Discovery.values()) {
@@ -61,12 +58,6 @@ public final class Benchmarks {
         all.put("cost-cds", List.of(new StarterCost(Launch.CDS)));
         all.put("cost-aot-cache", List.of(new StarterCost(Launch.AOT_CACHE)));
         all.put("idle-application", List.of(new IdleApplication()));
-        all.put(
-                "allocation",
-                List.of(
-                        NodeAllocation.of(20, 1),
-                        NodeAllocation.of(500, 1),
-                        NodeAllocation.of(20, 100)));
         return all;
     }
 
