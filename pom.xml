@@ -62,13 +62,13 @@
         <lint>all</lint>
         <!-- The tags of the tests that `mvn verify` leaves out. CONTRIBUTING.md says how to run them. -->
         <excludedGroups>slow,release</excludedGroups>
-        <!-- The modules testing/*-tests are always compiled. Each has a profile that also runs its tests. -->
+        <!-- The profile "suites" only compiles the modules testing/*-tests. Each has a profile that also runs its tests. -->
         <suite.skipTests>true</suite.skipTests>
         <suite.skipITs>true</suite.skipITs>
         <!-- Many tests cause errors on purpose, so their output goes to target/*-reports/CLASS-output.txt.
              -Dmaven.test.redirectTestOutputToFile=false prints it instead. -->
         <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-        <!-- Most tests are over before the second compiler pays off. The simulator turns it on again. -->
+        <!-- Most tests are over before the second compiler pays off. ./dev simulate turns it on again. -->
         <test.jit>-XX:TieredStopAtLevel=1</test.jit>
         <!-- The number of JVMs that share the tests of a large module. -->
         <test.forks>2</test.forks>
@@ -298,6 +298,11 @@
                         <generateBackupPoms>false</generateBackupPoms>
                     </configuration>
                 </plugin>
+                <plugin>
+                    <groupId>com.diffplug.spotless</groupId>
+                    <artifactId>spotless-maven-plugin</artifactId>
+                    <version>${spotless-plugin.version}</version>
+                </plugin>
             </plugins>
         </pluginManagement>
 
@@ -326,14 +331,18 @@
                     </execution>
                 </executions>
             </plugin>
-            <!-- Fix violations with mvn spotless:apply. -->
+            <!-- mvn spotless:apply formats all modules from here, including those of inactive profiles. .ci/run checks the format. -->
             <plugin>
                 <groupId>com.diffplug.spotless</groupId>
                 <artifactId>spotless-maven-plugin</artifactId>
-                <version>${spotless-plugin.version}</version>
+                <inherited>false</inherited>
                 <configuration>
                     <lineEndings>UNIX</lineEndings>
                     <java>
+                        <includes>
+                            <include>*/src/*/java/**/*.java</include>
+                            <include>*/*/src/*/java/**/*.java</include>
+                        </includes>
                         <googleJavaFormat>
                             <version>${google-java-format.version}</version>
                             <style>AOSP</style>
@@ -341,14 +350,6 @@
                         </googleJavaFormat>
                     </java>
                 </configuration>
-                <executions>
-                    <execution>
-                        <id>format</id>
-                        <goals>
-                            <goal>check</goal>
-                        </goals>
-                    </execution>
-                </executions>
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
@@ -377,6 +378,12 @@
                 <module>extensions/cli</module>
                 <module>testing/simulator</module>
                 <module>testing/fuzzing</module>
+            </modules>
+        </profile>
+        <!-- The modules whose tests and benchmarks only ./dev runs. Activate this profile in an IDE to work on them. -->
+        <profile>
+            <id>suites</id>
+            <modules>
                 <module>testing/integration-tests</module>
                 <module>testing/registry-tests</module>
                 <module>testing/network-tests</module>
@@ -397,7 +404,6 @@
             </activation>
             <properties>
                 <maven.test.skip>true</maven.test.skip>
-                <spotless.check.skip>true</spotless.check.skip>
             </properties>
             <build>
                 <defaultGoal>verify</defaultGoal>

@@ -57,7 +57,7 @@
     </dependencies>
 
     <profiles>
-        <!-- mvn -Pbench -DskipTests -pl benchmarks/runner -am verify -Dbench=kill,metadata -->
+        <!-- ./dev bench -Dbench=kill,metadata -->
         <profile>
             <id>bench</id>
             <!-- Maven must build its jars first, too. -->

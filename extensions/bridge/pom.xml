@@ -67,12 +67,6 @@
             <artifactId>slf4j-simple</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- For its network in memory. -->
-        <dependency>
-            <groupId>io.gossipdiscovery</groupId>
-            <artifactId>gossip-discovery-test</artifactId>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 
     <build>
@@ -88,19 +82,14 @@
                             <goal>add-test-source</goal>
                         </goals>
                         <configuration>
-                            <sources>src/fixtures/java</sources>
+                            <sources>
+                                <source>src/fixtures/java</source>
+                                <!-- The network in memory. A dependency on its module would make this one wait for the starter's tests. -->
+                                <source>../test/src/main/java/io/gossipdiscovery/test</source>
+                            </sources>
                         </configuration>
                     </execution>
                 </executions>
-            </plugin>
-            <plugin>
-                <groupId>com.diffplug.spotless</groupId>
-                <artifactId>spotless-maven-plugin</artifactId>
-                <configuration>
-                    <java>
-                        <includes>src/*/java/**/*.java</includes>
-                    </java>
-                </configuration>
             </plugin>
         </plugins>
     </build>

@@ -69,12 +69,6 @@
             <artifactId>slf4j-simple</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- For its network in memory. -->
-        <dependency>
-            <groupId>io.gossipdiscovery</groupId>
-            <artifactId>gossip-discovery-test</artifactId>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 
     <build>
@@ -90,7 +84,11 @@
                             <goal>add-test-source</goal>
                         </goals>
                         <configuration>
-                            <sources>../bridge/src/fixtures/java</sources>
+                            <sources>
+                                <source>../bridge/src/fixtures/java</source>
+                                <!-- The network in memory. A dependency on its module would make this one wait for the starter's tests. -->
+                                <source>../test/src/main/java/io/gossipdiscovery/test</source>
+                            </sources>
                         </configuration>
                     </execution>
                 </executions>

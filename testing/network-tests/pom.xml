@@ -73,6 +73,13 @@
         <plugins>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <configuration>
+                    <skipTests>${suite.skipTests}</skipTests>
+                </configuration>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <configuration>
                     <skipTests>${suite.skipITs}</skipTests>
@@ -88,6 +95,7 @@
         <profile>
             <id>network</id>
             <properties>
+                <suite.skipTests>false</suite.skipTests>
                 <suite.skipITs>false</suite.skipITs>
             </properties>
         </profile>

@@ -16,8 +16,6 @@
     <description>Runs many nodes in one JVM on virtual time. Each run can be repeated from its seed.</description>
 
     <properties>
-        <!-- These tests run long enough for the second compiler. With its default limits for inlining, compiling takes about a third of the CPU time. -->
-        <test.jit>-XX:FreqInlineSize=50 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=500</test.jit>
         <automatic.module.name>io.gossipdiscovery.sim</automatic.module.name>
     </properties>
 
@@ -76,6 +74,8 @@
         <profile>
             <id>simulate</id>
             <properties>
+                <!-- These tests run long enough for the second compiler. With its default limits for inlining, compiling takes about a third of the CPU time. -->
+                <test.jit>-XX:FreqInlineSize=50 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=500</test.jit>
                 <groups>slow</groups>
                 <excludedGroups/>
             </properties>

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.spring.node.GossipNode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.SpringApplication;
@@ -17,6 +18,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** An application that has ended leaves nothing behind. */
+@Tag("slow")
+@Tag("boot3")
 class LeftoversTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

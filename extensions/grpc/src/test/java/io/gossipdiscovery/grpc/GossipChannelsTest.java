@@ -97,6 +97,7 @@ class GossipChannelsTest {
     }
 
     @Test
+    @Tag("slow")
     void callsFailoverAndComeBack() throws IOException {
         Instance a = register("a");
         node.externalInstances()
@@ -134,6 +135,7 @@ class GossipChannelsTest {
     }
 
     @Test
+    @Tag("slow")
     void aServerThatAnswersUnavailableGetsFewCalls() throws IOException {
         AtomicBoolean isUnavailable = new AtomicBoolean();
         register("a");

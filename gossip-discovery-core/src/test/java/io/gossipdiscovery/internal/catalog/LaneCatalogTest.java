@@ -45,7 +45,7 @@ class LaneCatalogTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, Integer.getInteger("sim.lanes", 200));
+        return LongStream.range(0, Integer.getInteger("sim.lanes", 40));
     }
 
     @ParameterizedTest(name = "seed {0}")

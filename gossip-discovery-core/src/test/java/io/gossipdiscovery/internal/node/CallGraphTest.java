@@ -12,6 +12,7 @@ import io.gossipdiscovery.internal.report.Diagnosis;
 import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.internal.transport.Await;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -26,6 +27,7 @@ class CallGraphTest {
     @RegisterExtension final Nodes nodes = new Nodes();
 
     @Test
+    @Tag("slow")
     void anyNodeKnowsAFailingCallButOnlyTheCallerHasTheProblem() {
         RunningNode stock = nodes.start();
         RunningNode job = nodes.start(stock);

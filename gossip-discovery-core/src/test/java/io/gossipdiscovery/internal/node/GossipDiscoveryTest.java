@@ -17,6 +17,7 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +93,7 @@ class GossipDiscoveryTest {
     }
 
     @Test
+    @Tag("slow")
     void registrationsInQuickSuccessionAreSentTogether() {
         Gate gate = new Gate();
         RunningNode node = nodes.start(gate);
@@ -269,6 +271,7 @@ class GossipDiscoveryTest {
     }
 
     @Test
+    @Tag("slow")
     void leaveEndsAfterItsTimeout() {
         Gate gate = new Gate();
         RunningNode node = nodes.start(gate);

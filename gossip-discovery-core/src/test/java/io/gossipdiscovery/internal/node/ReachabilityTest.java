@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.transport.Await;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -12,6 +13,7 @@ class ReachabilityTest {
     @RegisterExtension final Nodes nodes = new Nodes();
 
     @Test
+    @Tag("slow")
     void aWrongAdvertisedAddressIsNoticed() {
         GossipDiscovery one = nodes.start();
         GossipDiscovery two =

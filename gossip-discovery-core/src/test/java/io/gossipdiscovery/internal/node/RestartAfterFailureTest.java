@@ -17,6 +17,7 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -121,6 +122,7 @@ class RestartAfterFailureTest {
      * restart, and strikes once or three times.
      */
     @Test
+    @Tag("slow")
     void aShortageAtAnyStepOfARestartLeavesAWorkingNode() {
         List<Starved> all = new ArrayList<>();
         for (int step = 0; step < 4; step++) {

@@ -10,6 +10,7 @@ import io.gossipdiscovery.internal.node.MeasuredNode.Cost;
 import io.gossipdiscovery.internal.report.CallReport;
 import io.gossipdiscovery.internal.report.CallSurvey;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,6 +89,7 @@ class WorkFollowsChangeTest {
 
     @ParameterizedTest(name = "{0} instances on each member, {1} members for each service")
     @CsvSource({"1, 10", "16, 10", "16, 1000", "100, 1", "1, 10000"})
+    @Tag("slow")
     void aLossCostsInProportionToItsSize(int instances, int replicas) {
         IntToDoubleFunction bytes =
                 lost ->

@@ -324,7 +324,7 @@ class ProblemTrackerTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, 20);
+        return LongStream.range(0, Integer.getInteger("sim.problems", 4));
     }
 
     @Test

@@ -24,6 +24,7 @@ import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -175,6 +176,8 @@ class ConditionsTest {
         "management.info.defaults.enabled=false, GossipInfoContributor",
         "management.endpoint.gossip.access=NONE, GossipEndpoint"
     })
+    @Tag("slow")
+    @Tag("boot3")
     void eachPartCanBeDisabled(String property, String bean) {
         web.withPropertyValues(property)
                 .run(
@@ -188,6 +191,8 @@ class ConditionsTest {
 
     @ParameterizedTest
     @MethodSource
+    @Tag("slow")
+    @Tag("boot3")
     void withoutAnOptionalLibraryOnlyItsPartIsMissing(Class<?> library, Class<?> part) {
         web.withClassLoader(new FilteredClassLoader(library))
                 .run(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.spring.Applications;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -18,6 +19,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The starter with {@code spring.main.lazy-initialization=true}. */
+@Tag("slow")
+@Tag("boot3")
 class LazyInitializationTest {
     /** Beans that only work when another bean calls them. */
     private static final Set<String> ASKED =

@@ -11,6 +11,7 @@ import io.gossipdiscovery.spring.internal.actuator.GossipHealthIndicator;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -26,6 +27,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Seeds from beans of the application. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
+@Tag("boot3")
 class SeedSourcesTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
@@ -41,6 +42,8 @@ class ThreeApplicationsTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("boot3")
     void aStoppedApplicationIsNotCalled() {
         try (Applications applications = new Applications()) {
             List<ConfigurableApplicationContext> all = three(applications);
@@ -59,6 +62,8 @@ class ThreeApplicationsTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("boot3")
     void aCrashedApplicationIsNotCalled() {
         try (Applications applications = new Applications()) {
             List<ConfigurableApplicationContext> all = three(applications);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.HashSet;
@@ -32,20 +33,23 @@ class SampleIT {
     private int calls;
 
     @Test
-    void shopKeepsAnsweringWhileInstancesOfOrdersComeAndGo() {
-        String seeds = SEEDS + address(shop);
-        system.startOrders(2, PORT + 0, seeds, CLUSTER);
+    void shopBalancesItsCallsAndSurvivesAKill() {
+        system.startOrders(2, PORT + 0, SEEDS + address(shop), CLUSTER);
         assertBothClientsReach("orders-1", "orders-2");
         assertActuatorShowsHealthAndCalls();
         assertNoWarning(shop);
         system.orders().forEach(SampleIT::assertNoWarning);
 
+        killTheSecondInstance();
+    }
+
+    @Test
+    @Tag("slow")
+    void shopKeepsAnsweringWhileInstancesOfOrdersComeAndGo() {
+        String seeds = SEEDS + address(shop);
+        system.startOrders(2, PORT + 0, seeds, CLUSTER);
         String address = address(system.newest());
-        system.endNewest(
-                process -> {
-                    process.kill();
-                    assertBothClientsReach("orders-1");
-                });
+        killTheSecondInstance();
 
         system.startOrders(1, PORT + address.split(":")[1], seeds, CLUSTER, GRACE);
         assertBothClientsReach("orders-1", "orders-3");
@@ -54,6 +58,14 @@ class SampleIT {
         system.endNewest(SampleProcess::stop);
         assertBothClientsReach("orders-1");
         awaitStatus(address, "LEFT");
+    }
+
+    private void killTheSecondInstance() {
+        system.endNewest(
+                process -> {
+                    process.kill();
+                    assertBothClientsReach("orders-1");
+                });
     }
 
     /** Calls until each instance has answered. A failed call fails the test at once. */

@@ -122,11 +122,7 @@ final class Workspace implements AutoCloseable {
     }
 
     private List<String> mavenOptions() {
-        return List.of(
-                "-B",
-                "-Dmaven.repo.local=" + folder.resolve("cache"),
-                "-Dmaven.test.skip",
-                "-Dspotless.check.skip");
+        return List.of("-B", "-Dmaven.repo.local=" + folder.resolve("cache"), "-Dmaven.test.skip");
     }
 
     @SafeVarargs

@@ -111,12 +111,7 @@ final class Callers implements AutoCloseable {
         this(LIMIT, LIMIT, properties);
     }
 
-    /** Returns callers with the timeouts that the README recommends. */
-    static Callers withTimeouts(String... properties) {
-        return new Callers(Duration.ofSeconds(1), Duration.ofSeconds(5), properties);
-    }
-
-    private Callers(Duration connectTimeout, Duration readTimeout, String... properties) {
+    Callers(Duration connectTimeout, Duration readTimeout, String... properties) {
         this.connectTimeout = connectTimeout;
         this.readTimeout = readTimeout;
         List<String> all = new ArrayList<>(List.of(properties));

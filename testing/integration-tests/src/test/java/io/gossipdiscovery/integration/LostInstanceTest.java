@@ -19,6 +19,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -36,6 +37,11 @@ import java.util.concurrent.TimeUnit;
  */
 @Tag("release")
 class LostInstanceTest {
+    // On an overloaded machine, a healthy instance must still answer within these times, and gossip
+    // must suspect a lost one.
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(20);
+
     private static final List<String> UNSHARE = List.of("unshare", "--net", "--map-root-user");
     private static final String DROP =
             """
@@ -89,8 +95,11 @@ class LostInstanceTest {
                         .address()
                         .toString();
         private final Callers callers =
-                Callers.withTimeouts(
-                        "gossip.discovery.cluster=default", "gossip.discovery.seeds=" + seed);
+                new Callers(
+                        CONNECT_TIMEOUT,
+                        READ_TIMEOUT,
+                        "gossip.discovery.cluster=default",
+                        "gossip.discovery.seeds=" + seed);
         private final ExecutorService threads = Executors.newCachedThreadPool();
         private final Queue<String> posts = new ConcurrentLinkedQueue<>();
         private final Queue<String> failures = new ConcurrentLinkedQueue<>();

@@ -45,6 +45,9 @@ import java.util.stream.Stream;
 /**
  * What instances receive from each client and gateway if one of them fails. The control is the same
  * application without the retry.
+ *
+ * <p>Each client meets each fault with a POST and with one further kind of request. {@link
+ * ExhaustiveRetryTest} tries all of them.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 class RetryTest {
@@ -54,6 +57,16 @@ class RetryTest {
 
     /** Larger than the buffers of the servers. */
     private static final String BODY = "0123456789".repeat(5000);
+
+    private static final List<Request> FURTHER_REQUESTS =
+            List.of(
+                    new Request("POST", BODY),
+                    new Request("PUT", ""),
+                    new Request("PUT", BODY),
+                    new Request("DELETE", ""),
+                    new Request("DELETE", BODY),
+                    new Request("GET", ""),
+                    new Request("GET", BODY));
 
     private final List<Backend> backends = new ArrayList<>();
     private final Map<Fault, Setup> setups = new EnumMap<>(Fault.class);
@@ -81,6 +94,8 @@ class RetryTest {
             return !isRedirect() && this != DIES_BEFORE_ITS_ANSWER;
         }
     }
+
+    record Request(String method, String body) {}
 
     record Setup(Instance faulty, Instance other, Backend first, Backend healthy) {
         List<Arrival> takeArrivals() {
@@ -113,32 +128,33 @@ class RetryTest {
     @ParameterizedTest(name = "{0}, {1}")
     @MethodSource("allFaults")
     void nothingRunsMoreOftenOrArrivesOtherwise(String client, Fault fault) throws IOException {
-        for (String method : List.of("POST", "PUT", "DELETE", "GET")) {
-            for (String body : List.of("", BODY)) {
-                String request = method + " with " + body.length() + " bytes";
-                List<List<Arrival>> without = callBoth(control, client, fault, method, body);
-                if (without.stream().allMatch(List::isEmpty)) {
-                    // The JDK's client sometimes fails on its own while it starts to stream a body.
-                    without = callBoth(control, client, fault, method, body);
-                }
-                List<List<Arrival>> with = callBoth(resending, client, fault, method, body);
+        assertSameArrivals(client, fault, "POST", "");
+        for (Request request : select(FURTHER_REQUESTS, client, fault)) {
+            assertSameArrivals(client, fault, request.method, request.body);
+        }
+    }
 
-                int most = without.stream().mapToInt(List::size).max().orElseThrow();
-                List<Arrival> firstAttempts = without.stream().flatMap(List::stream).toList();
-                for (List<Arrival> ofOneCall : with) {
-                    assertThat(ofOneCall.stream().allMatch(firstAttempts::contains))
-                            .as(
-                                    "%s arrives as %s, not as %s",
-                                    request, brief(ofOneCall), brief(firstAttempts))
-                            .isTrue();
-                    assertThat(
-                                    ofOneCall.stream()
-                                            .filter(it -> !it.line().startsWith("GET "))
-                                            .count())
-                            .as("runs of " + request)
-                            .isLessThanOrEqualTo(most);
-                }
-            }
+    private void assertSameArrivals(String client, Fault fault, String method, String body)
+            throws IOException {
+        String request = method + " with " + body.length() + " bytes";
+        List<List<Arrival>> without = callBoth(control, client, fault, method, body);
+        if (without.stream().allMatch(List::isEmpty)) {
+            // The JDK's client sometimes fails on its own while it starts to stream a body.
+            without = callBoth(control, client, fault, method, body);
+        }
+        List<List<Arrival>> with = callBoth(resending, client, fault, method, body);
+
+        int most = without.stream().mapToInt(List::size).max().orElseThrow();
+        List<Arrival> firstAttempts = without.stream().flatMap(List::stream).toList();
+        for (List<Arrival> ofOneCall : with) {
+            assertThat(ofOneCall.stream().allMatch(firstAttempts::contains))
+                    .as(
+                            "%s arrives as %s, not as %s",
+                            request, brief(ofOneCall), brief(firstAttempts))
+                    .isTrue();
+            assertThat(ofOneCall.stream().filter(it -> !it.line().startsWith("GET ")).count())
+                    .as("runs of " + request)
+                    .isLessThanOrEqualTo(most);
         }
     }
 
@@ -146,7 +162,7 @@ class RetryTest {
     @MethodSource("failedConnections")
     void noSafeRequestFailsAndTheInstanceIsEjected(String client, Fault fault) throws IOException {
         Caller caller = resending.byName.get(client);
-        for (String method : List.of("GET", "HEAD", "OPTIONS")) {
+        for (String method : select(List.of("GET", "HEAD", "OPTIONS"), client, fault)) {
             Setup setup = setUp(caller, fault);
 
             for (int i = 0; i < 4; i++) {
@@ -162,7 +178,7 @@ class RetryTest {
     @MethodSource("redirects")
     void aRedirectEjectsNobody(String client, Fault fault) throws IOException {
         Caller caller = resending.byName.get(client);
-        for (String method : List.of("POST", "GET")) {
+        for (String method : select(List.of("POST", "GET"), client, fault)) {
             Setup setup = setUp(caller, fault);
 
             caller.succeeds("http", method, "");
@@ -321,6 +337,14 @@ class RetryTest {
         Backend backend = add(Backend.plain());
         backend.hangUpAfter(text);
         return backend;
+    }
+
+    /**
+     * Returns one of the variants, in such a way that each client and each fault meet all of them.
+     */
+    <T> List<T> select(List<T> variants, String client, Fault fault) {
+        int position = clients().toList().indexOf(client) + fault.ordinal();
+        return List.of(variants.get(position % variants.size()));
     }
 
     Stream<String> clients() {

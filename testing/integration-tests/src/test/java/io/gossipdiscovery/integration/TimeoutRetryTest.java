@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,7 +43,7 @@ class TimeoutRetryTest {
 
     @BeforeAll
     static void start() {
-        callers = Callers.withTimeouts();
+        callers = new Callers(Duration.ofSeconds(1), Duration.ofSeconds(5));
     }
 
     @AfterAll

@@ -2,6 +2,8 @@ package io.gossipdiscovery.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.sim.runtime.SeedCount;
+
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,7 +81,7 @@ class GeneratedDeploymentsTest {
     void noCallLeavesAHealthySiteBecauseOthersWereCancelled() {
         Results<Deployment> cancelled =
                 Results.of(
-                        Results.seeds().limit(30),
+                        Results.seeds().limit(SeedCount.of(30)),
                         DeploymentGenerator::withCancelledCalls,
                         it -> DeploymentRun.compare(it, 0));
 
@@ -90,7 +92,7 @@ class GeneratedDeploymentsTest {
     void aStandbyThatAnswers404DoesNotMakeAnIncidentMuchWorse() {
         Results<Deployment> unrouted =
                 Results.of(
-                        Results.seeds().limit(50),
+                        Results.seeds().limit(SeedCount.of(50)),
                         DeploymentGenerator::withUnroutedStandby,
                         it -> DeploymentRun.compare(it, 0));
 
@@ -103,7 +105,7 @@ class GeneratedDeploymentsTest {
     void callsLeaveAStandbySiteThatAnswers502WithinTenSeconds() {
         Results<Deployment> broken =
                 Results.of(
-                        Results.seeds().limit(100),
+                        Results.seeds().limit(SeedCount.of(100)),
                         DeploymentGenerator::withBrokenStandby,
                         it -> DeploymentRun.compare(it, 10));
 

@@ -3,6 +3,8 @@ package io.gossipdiscovery.calls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
+import io.gossipdiscovery.sim.runtime.SeedCount;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -16,9 +18,10 @@ import java.util.stream.Collectors;
  */
 @Tag("slow")
 class GeneratedScenariosTest {
-    private static final int COMBINATIONS = Integer.getInteger("sim.combinations", 300);
-    private static final int WEIGHTED = Integer.getInteger("sim.weighted", 150);
-    private static final int HISTORIES = Integer.getInteger("sim.histories", 100);
+    private static final int COMBINATIONS =
+            Integer.getInteger("sim.combinations", SeedCount.of(300));
+    private static final int WEIGHTED = Integer.getInteger("sim.weighted", SeedCount.of(150));
+    private static final int HISTORIES = Integer.getInteger("sim.histories", SeedCount.of(100));
 
     @Test
     void theCallerIsRarelyWorseThanRoundRobinAndAccusesOnlyWithEvidence() {

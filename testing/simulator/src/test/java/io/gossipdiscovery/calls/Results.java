@@ -1,5 +1,7 @@
 package io.gossipdiscovery.calls;
 
+import io.gossipdiscovery.sim.runtime.SeedCount;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +27,8 @@ record Results<S>(Map<S, Comparison> byScenario) {
 
     /** Returns the selected seeds. The caller was not tuned on the default ones. */
     static LongStream seeds() {
-        String[] limits = System.getProperty(SEEDS, "5001-6000").split("-");
+        String[] limits =
+                System.getProperty(SEEDS, "5001-" + (5000 + SeedCount.of(1000))).split("-");
         return LongStream.rangeClosed(
                 Long.parseLong(limits[0]), Long.parseLong(limits[limits.length - 1]));
     }

@@ -18,8 +18,11 @@ class GeneratedIncidentsTest {
     private static final Map<Sabotage, Score> scores = new EnumMap<>(Sabotage.class);
     private static int runs;
 
-    /** {@code -Dsim.incidents=1000} runs more of them. */
-    @RandomSeeds(value = 100, countProperty = "sim.incidents")
+    /**
+     * An ordinary build runs 100 of them, which the sabotaged versions need to exceed their
+     * budgets.
+     */
+    @RandomSeeds(value = 500, countProperty = "sim.incidents")
     void eachStatementIsTrueAndFailingCallsAreTold(long seed) {
         Stream.of(Sabotage.values()).forEach(it -> scores.putIfAbsent(it, new Score()));
         new IncidentRun(seed, scores).run();

@@ -7,6 +7,7 @@ import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.test.GossipTestCluster;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
@@ -24,6 +25,8 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 
 /** Which contexts share a cluster, and what misuse says. */
+@Tag("slow")
+@Tag("boot3")
 class GossipTestContextsTest {
     private final List<TestContext> opened = new ArrayList<>();
 

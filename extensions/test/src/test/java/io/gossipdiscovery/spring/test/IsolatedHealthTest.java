@@ -7,6 +7,7 @@ import io.gossipdiscovery.spring.internal.actuator.GossipHealthIndicator;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.test.GossipTestCluster;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -19,6 +20,8 @@ import java.time.Duration;
         webEnvironment = WebEnvironment.NONE,
         properties = "gossip.discovery.health.isolated-status=OUT_OF_SERVICE")
 @GossipTest(nodes = 3)
+@Tag("slow")
+@Tag("boot3")
 class IsolatedHealthTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

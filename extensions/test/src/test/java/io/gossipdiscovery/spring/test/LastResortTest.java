@@ -9,6 +9,7 @@ import io.gossipdiscovery.spring.discovery.ServiceInstancesChangedEvent;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.test.GossipTestCluster;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -23,6 +24,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** An application loses its gossip with the only node of a service. */
 @SpringBootTest(classes = CartApplication.class, properties = "spring.application.name=cart")
 @GossipTest(nodes = 1)
+@Tag("slow")
+@Tag("boot3")
 class LastResortTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -16,6 +16,7 @@ import io.gossipdiscovery.spring.node.GossipNode;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -175,6 +176,8 @@ class ActuatorTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("boot3")
     void theEndpointExplainsWhyAMemberIsDead() {
         ConfigurableApplicationContext other = start("cart", "gossip.discovery.instance-id=cart-7");
         await().atMost(LIMIT).until(() -> serves(shop, "cart"));

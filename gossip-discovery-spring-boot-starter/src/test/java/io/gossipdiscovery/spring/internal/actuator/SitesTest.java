@@ -21,6 +21,7 @@ import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Found
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -43,6 +44,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** What an application that is no link node shows about another site. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
+@Tag("boot3")
 class SitesTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

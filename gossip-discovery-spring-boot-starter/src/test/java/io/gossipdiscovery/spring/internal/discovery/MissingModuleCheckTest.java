@@ -12,6 +12,7 @@ import io.gossipdiscovery.spring.internal.properties.MissingModuleException;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,8 @@ import java.util.List;
 
 /** An application with another registry needs the migration module, which these tests lack. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
+@Tag("boot3")
 class MissingModuleCheckTest {
 
     private final Applications applications = new Applications();

@@ -62,6 +62,8 @@ class InitialViewWaiterTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("boot3")
     void lookUpsWaitForASeedThatAnswersLateWithinTheJoinTimeout(CapturedOutput output) {
         GossipDiscoveryClient client = client(LONG_TIMEOUT);
         FutureTask<List<ServiceInstance>> blocking =

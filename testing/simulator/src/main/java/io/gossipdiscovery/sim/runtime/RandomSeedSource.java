@@ -38,9 +38,7 @@ final class RandomSeedSource implements ArgumentsProvider, AnnotationConsumer<Ra
 
     static LongStream seeds(RandomSeeds annotation, long first) {
         int count =
-                annotation.countProperty().isEmpty()
-                        ? annotation.value()
-                        : Integer.getInteger(annotation.countProperty(), annotation.value());
+                Integer.getInteger(annotation.countProperty(), SeedCount.of(annotation.value()));
         return LongStream.range(first, first + count);
     }
 }

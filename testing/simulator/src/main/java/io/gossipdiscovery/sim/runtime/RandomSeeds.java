@@ -24,7 +24,7 @@ import java.lang.annotation.Target;
 @ArgumentsSource(RandomSeedSource.class)
 @ExtendWith(RepeatCommand.class)
 public @interface RandomSeeds {
-    /** Number of seeds. */
+    /** Number of seeds before a release. Other builds run {@linkplain SeedCount a part} of them. */
     int value();
 
     /** Name of a system property that overrides the number of seeds. */

@@ -17,6 +17,7 @@ import io.gossipdiscovery.routing.Priority;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Calls from shop to orders and from orders to stock fail. Those from shop to cart work. */
+@Tag("slow")
 class CallsCommandTest {
 
     private static final String KEY = EncryptionKey.generate();

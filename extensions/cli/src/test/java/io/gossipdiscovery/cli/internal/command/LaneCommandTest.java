@@ -15,6 +15,7 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -205,6 +206,7 @@ class LaneCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void whatALaneAnnouncesIsOnlyItsOwnProblem() {
         inLane.diagnostics().addSetting("spring-boot", "newer");
         inLane.externalInstances()

@@ -1,0 +1,14 @@
+package io.gossipdiscovery.integration;
+
+import org.junit.jupiter.api.Tag;
+
+import java.util.List;
+
+/** Tries every combination of client, fault, method and body. */
+@Tag("release")
+class ExhaustiveRetryTest extends RetryTest {
+    @Override
+    <T> List<T> select(List<T> variants, String client, Fault fault) {
+        return variants;
+    }
+}
