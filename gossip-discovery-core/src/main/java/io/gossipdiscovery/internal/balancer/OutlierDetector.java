@@ -85,7 +85,7 @@ final class OutlierDetector {
     /**
      * The suspicion also falls by one for this many calls that have gone to a sibling instead. At
      * high rates, a healthy instance often has a few bad calls in a row, and would otherwise lose
-     * much of its share.
+     * much of its share. This does not apply to a proven outlier.
      */
     private static final double FADE_CALLS = 100;
 
@@ -112,7 +112,9 @@ final class OutlierDetector {
     }
 
     void passedOver() {
-        suspicion -= 1 / FADE_CALLS;
+        if (!isOutlier) {
+            suspicion -= 1 / FADE_CALLS;
+        }
     }
 
     boolean isOutlier() {

@@ -42,6 +42,18 @@ class KnownCasesTest {
         assertThat(quiet.ratio()).isLessThanOrEqualTo(quietLimit);
     }
 
+    @Test
+    void aProvenOutlierGetsFewCallsFromAVeryBusyCaller() {
+        Comparison result =
+                compare(
+                        Service.of(3, 50),
+                        Traffic.of(1, 1000, Work.of(0.02), 5),
+                        new Fault.WrongStatus(500, 1));
+
+        Results.printRow("1,000 calls a second: failed calls, %", result.ours().failedPercent());
+        assertThat(result.ours().failedPercent()).isLessThanOrEqualTo(0.15);
+    }
+
     /** Each condition, and the highest ratio to round robin's avoidable failures. */
     static List<Arguments> conditions() {
         return List.of(
