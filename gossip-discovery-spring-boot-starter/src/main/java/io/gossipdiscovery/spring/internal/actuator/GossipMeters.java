@@ -38,6 +38,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
@@ -67,6 +68,9 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     private final List<SiteMeters> sites = new CopyOnWriteArrayList<>();
     private final List<MeterRegistry> registries = new CopyOnWriteArrayList<>();
     private final AtomicReference<@Nullable RunningNode> watched = new AtomicReference<>();
+
+    /** The balancers by tag. Spring creates one for each way in which the name is spelled. */
+    private final Map<String, List<ServiceBalancer>> spellings = new ConcurrentHashMap<>();
 
     /** The called names that have meters. Guarded by this object, like {@link #unknownNames}. */
     private final Set<String> named = new HashSet<>();
@@ -126,9 +130,11 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     }
 
     /**
-     * Returns the value of the tag for a called name, which is the name itself if there is room.
+     * Returns the value of the tag for a called name, which is the name in lower case if there is
+     * room.
      */
-    private synchronized String tagOf(String service) {
+    private synchronized String tagOf(String name) {
+        String service = name.toLowerCase(Locale.ROOT);
         if (!named.contains(service)) {
             boolean isKnown =
                     node.runningNode()
@@ -162,7 +168,9 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
 
     private void bindCalls(MeterRegistry registry, String tag, Map<Outcome, LongAdder> counts) {
         for (var it : counts.entrySet()) {
-            counter("gossip.calls", tag, it.getValue())
+            FunctionCounter.builder("gossip.calls", it.getValue(), LongAdder::sum)
+                    .tags(tags)
+                    .tag(SERVICE, tag)
                     .tag("outcome", text(it.getKey()))
                     .description(
                             "Attempts to call a service, by outcome: success, declined or error")
@@ -181,22 +189,27 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
 
     private void bindCalledService(
             MeterRegistry registry, ServiceBalancer balancer, DiscoveryClient client) {
-        String service = balancer.service();
-        called.put(service, balancer);
+        String service = tagOf(balancer.service());
+        List<ServiceBalancer> balancers =
+                spellings.computeIfAbsent(service, any -> new CopyOnWriteArrayList<>());
+        balancers.add(balancer);
+        if (called.putIfAbsent(service, balancer) != null) {
+            return;
+        }
         update();
-        counter("gossip.ejections", service, balancer.ejections)
+        sum("gossip.ejections", service, balancers, it -> it.ejections)
                 .description(
                         "Times that this application stopped calling an instance, because it could not connect")
                 .register(registry);
-        counter("gossip.retries", service, balancer.retries)
+        sum("gossip.retries", service, balancers, it -> it.retries)
                 .description(
                         "Times that the load balancer chose an instance after a failed attempt")
                 .register(registry);
-        counter("gossip.fallback.calls", service, balancer.fallbackCalls)
+        sum("gossip.fallback.calls", service, balancers, it -> it.fallbackCalls)
                 .description("Calls that this application sent to the fallback address")
                 .register(registry);
         for (boolean isSlow : List.of(false, true)) {
-            gauge("gossip.outlier.instances", running -> countOutliers(balancer, isSlow))
+            gauge("gossip.outlier.instances", running -> countOutliers(balancers, isSlow))
                     .tags(SERVICE, service, "reason", isSlow ? "slow" : "failing")
                     .description(
                             "Instances that answer this application worse than their siblings, beyond"
@@ -347,9 +360,13 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         return FunctionCounter.builder(name, node, valueIfRunning(value)).tags(tags);
     }
 
-    private FunctionCounter.Builder<LongAdder> counter(
-            String name, String service, LongAdder count) {
-        return FunctionCounter.builder(name, count, LongAdder::sum)
+    private FunctionCounter.Builder<List<ServiceBalancer>> sum(
+            String name,
+            String service,
+            List<ServiceBalancer> parts,
+            Function<ServiceBalancer, LongAdder> count) {
+        return FunctionCounter.builder(
+                        name, parts, all -> all.stream().map(count).mapToLong(LongAdder::sum).sum())
                 .tags(tags)
                 .tag(SERVICE, service);
     }
@@ -372,10 +389,24 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
                 .count();
     }
 
-    private static long countOutliers(ServiceBalancer service, boolean isSlow) {
-        return service.balancer().snapshot(System.nanoTime()).statistics().values().stream()
-                .flatMap(it -> it.outlier().stream())
-                .filter(it -> it.isSlow() == isSlow)
+    private static long countOutliers(List<ServiceBalancer> balancers, boolean isSlow) {
+        return balancers.stream()
+                .flatMap(
+                        it ->
+                                it
+                                        .balancer()
+                                        .snapshot(System.nanoTime())
+                                        .statistics()
+                                        .entrySet()
+                                        .stream())
+                .filter(
+                        it ->
+                                it.getValue()
+                                        .outlier()
+                                        .filter(how -> how.isSlow() == isSlow)
+                                        .isPresent())
+                .map(Map.Entry::getKey)
+                .distinct()
                 .count();
     }
 

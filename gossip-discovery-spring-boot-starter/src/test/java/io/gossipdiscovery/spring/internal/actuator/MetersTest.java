@@ -10,6 +10,7 @@ import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
 import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 
 import org.junit.jupiter.api.AfterEach;
@@ -21,6 +22,7 @@ import org.springframework.web.client.RestClient;
 
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /** Meters of the node, over HTTP. */
@@ -102,6 +104,24 @@ class MetersTest {
                 .hasSize(3 * (GossipMeters.MAX_UNKNOWN_NAMES + 2))
                 .allMatch(it -> it.endsWith(" 0.0"))
                 .anyMatch(it -> it.contains("other services"));
+    }
+
+    @Test
+    void allSpellingsOfAServiceShareItsSeries() {
+        ConfigurableApplicationContext shop = applications.start("shop", EXPOSED);
+
+        for (String spelling : List.of("SHOP", "shop", "sHoP")) {
+            shop.getBean(LoadBalancerClient.class).choose(spelling);
+            shop.getBean(ApplicationRouting.class)
+                    .balancer(spelling)
+                    .orElseThrow()
+                    .retries
+                    .increment();
+        }
+
+        assertThat(get(shop, "prometheus").lines().filter(it -> it.contains("gossip_service=")))
+                .allMatch(it -> it.contains("gossip_service=\"shop\""));
+        assertThat(read(shop, "gossip_retries_total", "shop")).isEqualTo(3);
     }
 
     /** A gRPC channel adds balancers to the node in this way, and removes them when it is idle. */
