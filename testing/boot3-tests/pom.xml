@@ -20,7 +20,7 @@
         <spring-cloud.version>${boot3.spring-cloud.version}</spring-cloud.version>
         <boot3.original>${project.basedir}/../integration-tests</boot3.original>
         <!-- Both gateways, each HTTP client, the bus, Devtools, and the modules that serve both versions of Spring Boot. -->
-        <boot3.included>**/GatewayTest.java,**/GatewayRestartTest.java,**/RetryTest.java,**/ExhaustiveRetryTest.java,**/BusTest.java,**/DevtoolsTest.java,
+        <boot3.included>**/GatewayTest.java,**/GatewayRestartTest.java,**/RetryTest.java,**/ExhaustiveRetryTest.java,**/RetryRoutingTest.java,**/RoutingRules.java,**/BusTest.java,**/DevtoolsTest.java,
             **/Applications.java,**/Backend.java,**/BootLine.java,**/CallerApplications.java,**/Callers.java,**/Certificate.java,**/Http.java,
             **/RestartingApplication.java,**/ShopApplication.java,**/ImpostorTest.java,**/OutlierInstanceTest.java,**/OwnRulesTest.java,
             **/AdminServerTest.java,**/SitesBesideRegistryTest.java,**/Sites.java,**/GatewaySignalsTest.java,**/IngressLoopTest.java,**/ChecklistTest.java,

@@ -7,6 +7,7 @@ import io.gossipdiscovery.spring.internal.loadbalancer.ClientRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.FeignCallHeaders;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingFeignCapability;
+import io.gossipdiscovery.spring.internal.loadbalancer.RetryingLoadBalancerClient;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -36,8 +37,11 @@ public final class GossipFeignAutoConfiguration {
         }
     }
 
+    /**
+     * Backs off if the application chooses instances with a {@code LoadBalancerClient} of its own.
+     */
     @Bean("gossip.retryingFeignCapability")
-    @ConditionalOnBean(ClientRetry.class)
+    @ConditionalOnBean(RetryingLoadBalancerClient.class)
     @ConditionalOnMissingBean
     RetryingFeignCapability retryingFeignCapability(ClientRetry clientRetry) {
         return new RetryingFeignCapability(clientRetry);

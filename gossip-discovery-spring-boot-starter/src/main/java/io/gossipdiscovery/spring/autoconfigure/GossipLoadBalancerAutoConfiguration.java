@@ -5,8 +5,10 @@ import io.gossipdiscovery.spring.internal.loadbalancer.CallHeaders;
 import io.gossipdiscovery.spring.internal.loadbalancer.ClientRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.FallbackCheck;
+import io.gossipdiscovery.spring.internal.loadbalancer.RetrySwitch;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingLoadBalancerClient;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -18,6 +20,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClientsProperties;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
 import org.springframework.cloud.loadbalancer.config.BlockingLoadBalancerClientAutoConfiguration;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerAutoConfiguration;
@@ -49,8 +52,9 @@ public final class GossipLoadBalancerAutoConfiguration {
             name = "gossip.discovery.load-balancer.retry",
             havingValue = "true",
             matchIfMissing = true)
-    ClientRetry clientRetry() {
-        return new ClientRetry();
+    ClientRetry clientRetry(
+            GossipDiscoveryProperties properties, LoadBalancerClientsProperties springProperties) {
+        return new ClientRetry(RetrySwitch.of(properties.loadBalancer().retry(), springProperties));
     }
 
     @Bean("gossip.connectionCheck")

@@ -96,13 +96,14 @@ public final class GossipLoadBalancerClientConfiguration {
     CallReporter gossipCallReporter(
             NodeLifecycle node,
             ServiceBalancer balancer,
+            InstanceLookup lookup,
             ConnectionCheck check,
             ObjectProvider<ClientRetry> clientRetry,
             LoadBalancerClientFactory loadBalancers,
             Lanes lanes,
             FallbackCheck fallbackCheck) {
         return new CallReporter(
-                balancer,
+                lookup,
                 new BalancerNodeAdapter(node, balancer, check),
                 clientRetry.getIfAvailable(),
                 loadBalancers,

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.loadbalancer.CallHeaders;
-import io.gossipdiscovery.spring.internal.loadbalancer.ClientRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.MvcGatewayCallHeaders;
+import io.gossipdiscovery.spring.internal.loadbalancer.RetryingLoadBalancerClient;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingMvcGateway;
 
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -38,10 +38,10 @@ public final class GossipMvcGatewayAutoConfiguration {
 
     /**
      * Adds connection retries to the gateway's default {@link ProxyExchange}. Backs off if the
-     * application defines its own.
+     * application defines its own, or its own {@code LoadBalancerClient}.
      */
     @Bean("gossip.retryingMvcGateway")
-    @ConditionalOnBean(value = ClientRetry.class, name = "restClientProxyExchange")
+    @ConditionalOnBean(value = RetryingLoadBalancerClient.class, name = "restClientProxyExchange")
     @ConditionalOnMissingBean
     @Primary
     RetryingMvcGateway retryingMvcGateway(

@@ -29,6 +29,7 @@ final class Applications implements AutoCloseable {
                     "gossip.discovery.enabled=true",
                     "spring.cloud.gateway.server.webflux.enabled=false",
                     "spring.cloud.loadbalancer.retry.enabled=false",
+                    "gossip.discovery.load-balancer.retry=true",
                     "spring.main.banner-mode=off",
                     "logging.level.root=warn");
 
@@ -44,7 +45,8 @@ final class Applications implements AutoCloseable {
     /**
      * Starts an application.
      *
-     * @param properties as {@code name=value}; they override the defaults
+     * @param properties as {@code name=value}; they override the defaults. A name alone removes its
+     *     default
      */
     ConfigurableApplicationContext start(
             WebApplicationType type, String name, Class<?> source, String... properties) {
@@ -59,7 +61,8 @@ final class Applications implements AutoCloseable {
         }
         all.addAll(List.of(properties));
         Map<String, String> arguments = new LinkedHashMap<>();
-        all.forEach(pair -> arguments.put(pair.substring(0, pair.indexOf('=')), "--" + pair));
+        all.forEach(pair -> arguments.put(pair.split("=")[0], "--" + pair));
+        arguments.values().removeIf(it -> !it.contains("="));
         ConfigurableApplicationContext context =
                 new SpringApplicationBuilder(source)
                         .web(type)

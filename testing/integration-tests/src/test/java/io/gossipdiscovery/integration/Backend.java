@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.net.ServerSocketFactory;
@@ -39,6 +40,7 @@ final class Backend implements AutoCloseable {
     private volatile String status = "200 OK";
     private volatile boolean dies;
     private volatile String lastWords;
+    private final AtomicBoolean hangsUpOnce = new AtomicBoolean();
     private volatile boolean hangs;
     private volatile Thread acceptor;
 
@@ -80,6 +82,11 @@ final class Backend implements AutoCloseable {
     /** Closes each connection after its request has arrived, and after sending this text. */
     void hangUpAfter(String text) {
         lastWords = text;
+    }
+
+    /** Closes the connection of the next request, as if it had died while it was idle. */
+    void hangUpOnce() {
+        hangsUpOnce.set(true);
     }
 
     void neverAnswer() {
@@ -157,6 +164,9 @@ final class Backend implements AutoCloseable {
                     return;
                 }
                 Arrival arrival = read((char) first + line(in), in);
+                if (hangsUpOnce.getAndSet(false)) {
+                    return;
+                }
                 boolean waits = hangs && hanging.add(connection);
                 arrivals.add(arrival);
                 if (lastWords != null) {

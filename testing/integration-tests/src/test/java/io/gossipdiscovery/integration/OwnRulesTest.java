@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClient;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
@@ -28,6 +29,7 @@ import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceList
 import org.springframework.cloud.loadbalancer.core.ReactorLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -47,6 +49,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A team's own rules for load balancing. The control is plain Spring Cloud with a fixed list. Each
@@ -73,6 +76,7 @@ class OwnRulesTest {
                     "writing",
                     "cached",
                     "cached-then-hinted",
+                    "extended",
                     "frozen-list");
     private static final List<Map<String, String>> METADATA =
             List.of(
@@ -263,6 +267,28 @@ class OwnRulesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"alias", "alias-by-parent", "extended"})
+    void aCachedSupplierFollowsTheOtherServiceThatItLooksUp(String alias) throws IOException {
+        try (Backend first = Backend.plain();
+                Backend second = Backend.plain()) {
+            for (Backend added : List.of(first, second)) {
+                ours.getBean(GossipNode.class)
+                        .discovery()
+                        .register(
+                                Instance.of(
+                                        alias + "-target",
+                                        "at-" + added.port(),
+                                        "127.0.0.1",
+                                        added.port()));
+
+                IntStream.range(0, CALLS).forEach(i -> status(ours, "http://" + alias + "/"));
+
+                assertThat(added.arrivals).isNotEmpty();
+            }
+        }
+    }
+
     /** Only the third instance has the new path. */
     private void beginRollout(String service) {
         backends.get(service).subList(0, 2).forEach(it -> it.answerWith("404 Not Found"));
@@ -355,6 +381,9 @@ class OwnRulesTest {
         @LoadBalancerClient(name = "asynchronous", configuration = OnAnotherThread.class),
         @LoadBalancerClient(name = "cached", configuration = Cached.class),
         @LoadBalancerClient(name = "cached-then-hinted", configuration = Cached.class),
+        @LoadBalancerClient(name = "alias", configuration = Alias.class),
+        @LoadBalancerClient(name = "alias-by-parent", configuration = Alias.class),
+        @LoadBalancerClient(name = "extended", configuration = Alias.class),
         @LoadBalancerClient(name = "writing", configuration = Writing.class),
         @LoadBalancerClient(name = "frozen-list", configuration = FirstListOnly.class)
     })
@@ -405,6 +434,27 @@ class OwnRulesTest {
                             context, lists -> lists.doOnNext(any -> lookups.incrementAndGet()));
             var cached = ServiceInstanceListSupplier.builder().withBase(source).withCaching();
             return (source.getServiceId().endsWith("hinted") ? cached.withHints() : cached)
+                    .build(context);
+        }
+    }
+
+    /** Adds the instances of another service to those of the called name, if that has any. */
+    static class Alias {
+        @Bean
+        ServiceInstanceListSupplier alias(ConfigurableApplicationContext context) {
+            String name = LoadBalancerClientFactory.getName(context.getEnvironment());
+            DiscoveryClient client =
+                    (name.endsWith("parent") ? context.getParent() : context)
+                            .getBean(DiscoveryClient.class);
+            UnaryOperator<List<ServiceInstance>> extend =
+                    own ->
+                            Stream.concat(
+                                            own.stream(),
+                                            client.getInstances(name + "-target").stream())
+                                    .toList();
+            return ServiceInstanceListSupplier.builder()
+                    .withBase(afterDiscovery(context, lists -> lists.map(extend)))
+                    .withCaching()
                     .build(context);
         }
     }

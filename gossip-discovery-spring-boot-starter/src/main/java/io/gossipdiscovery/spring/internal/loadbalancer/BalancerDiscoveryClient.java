@@ -29,6 +29,7 @@ final class BalancerDiscoveryClient implements DiscoveryClient {
     private final String name;
     private final Runnable update;
     private final @Nullable Mono<Void> directUpdate;
+    private final boolean isStandard;
 
     BalancerDiscoveryClient(
             DiscoveryClient client,
@@ -42,6 +43,7 @@ final class BalancerDiscoveryClient implements DiscoveryClient {
                         ? () -> lookup.service.useMerged(merged.get().get())
                         : () -> lookup.use(client.getInstances(name));
         directUpdate = hasNoOtherRegistry(client) ? Mono.fromRunnable(update) : null;
+        isStandard = merged.isPresent() || directUpdate != null;
     }
 
     private static boolean hasNoOtherRegistry(DiscoveryClient client) {
@@ -55,8 +57,10 @@ final class BalancerDiscoveryClient implements DiscoveryClient {
     @Override
     public List<ServiceInstance> getInstances(String service) {
         if (!service.equals(name)) {
+            lookup.asksForOtherServices = true;
             return client.getInstances(service);
         }
+        lookup.hasStandardClient = isStandard;
         Optional<Scope> ofRun = lookup.joinRun(directUpdate);
         update.run();
         Scope scope =

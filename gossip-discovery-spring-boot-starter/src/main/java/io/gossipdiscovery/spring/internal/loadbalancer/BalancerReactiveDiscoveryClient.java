@@ -25,6 +25,7 @@ final class BalancerReactiveDiscoveryClient implements ReactiveDiscoveryClient {
     private final String name;
     private final Mono<Void> update;
     private final @Nullable Mono<Void> directUpdate;
+    private final boolean isStandard;
 
     BalancerReactiveDiscoveryClient(
             ReactiveDiscoveryClient client,
@@ -50,6 +51,7 @@ final class BalancerReactiveDiscoveryClient implements ReactiveDiscoveryClient {
                                 SimpleReactiveDiscoveryClient.class)
                         ? updateFromCatalog(members)
                         : null;
+        isStandard = merged.isPresent() || directUpdate != null;
     }
 
     /**
@@ -72,8 +74,10 @@ final class BalancerReactiveDiscoveryClient implements ReactiveDiscoveryClient {
     @Override
     public Flux<ServiceInstance> getInstances(String service) {
         if (!service.equals(name)) {
+            lookup.asksForOtherServices = true;
             return client.getInstances(service);
         }
+        lookup.hasStandardClient = isStandard;
         Optional<Scope> ofRun = lookup.joinRun(directUpdate);
         return Flux.deferContextual(
                 context ->

@@ -5,6 +5,7 @@ import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.transport.encryption.LaneMark;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
@@ -19,10 +20,12 @@ import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.client.loadbalancer.ResponseData;
 import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
+import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.servlet.function.ServerResponse;
 
 import java.net.URI;
@@ -38,6 +41,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
                     "org.springframework.web.servlet.function.ServerResponse",
                     CallReporter.class.getClassLoader());
 
+    private final InstanceLookup lookup;
     private final ServiceBalancer service;
     private final Balancer<ServiceInstance> balancer;
     private final BalancerNodeAdapter log;
@@ -47,8 +51,29 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     private final FallbackCheck fallbackCheck;
     private final RunningCalls<Started> running = new RunningCalls<>();
 
-    /** A running call, and the catalog at its start. */
-    private record Started(Call<ServiceInstance> call, Catalog catalog) {}
+    /** The choices of the {@link GossipLoadBalancer} whose calls have not started yet. */
+    private final RunningCalls<Choice> choices = new RunningCalls<>();
+
+    private final SingletonSupplier<Chooser> chooser = SingletonSupplier.of(this::findChooser);
+
+    /** The owner of the code that chooses the instances of this service. */
+    private enum Chooser {
+        GOSSIP,
+        SPRING,
+        APPLICATION
+    }
+
+    private record Choice(Target target, RetryRouting routing) {}
+
+    /** A running call. */
+    private record Started(Call<ServiceInstance> call, Origin origin) {}
+
+    /**
+     * What a retry must know about the start of the first attempt.
+     *
+     * @param routing null if the call must not be retried
+     */
+    record Origin(Catalog catalog, @Nullable RetryRouting routing) {}
 
     /** Whether the instances are chosen by a {@link GossipLoadBalancer}, which knows lanes. */
     private volatile boolean trustsChoices;
@@ -59,7 +84,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
      * @param clientRetry null if retries are disabled
      */
     public CallReporter(
-            ServiceBalancer service,
+            InstanceLookup lookup,
             BalancerNodeAdapter log,
             @Nullable ClientRetry clientRetry,
             LoadBalancerClientFactory loadBalancers,
@@ -67,15 +92,23 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
             FallbackCheck fallbackCheck) {
         this.lanes = lanes;
         this.fallbackCheck = fallbackCheck;
-        this.service = service;
+        this.lookup = lookup;
+        this.service = lookup.service;
         this.balancer = service.balancer();
         this.log = log;
-        this.clientRetry = clientRetry;
+        this.clientRetry =
+                clientRetry != null && clientRetry.appliesTo(service.service())
+                        ? clientRetry
+                        : null;
         this.loadBalancers = loadBalancers;
     }
 
     void trustChoices() {
         trustsChoices = true;
+    }
+
+    void chose(Request<?> request, ServiceInstance instance, RetryRouting routing) {
+        choices.put(request, new Choice(ServiceBalancer.targetOf(instance), routing));
     }
 
     /**
@@ -118,18 +151,19 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
             service.fallbackCalls.increment();
         }
         long now = System.nanoTime();
-        Catalog catalog = log.catalog();
+        Target target = ServiceBalancer.targetOf(instance);
+        Origin origin = new Origin(log.catalog(), routingOf(request, target));
         GatewayAttempts.add(
                 new GatewayAttempts.Attempt(
-                        service.service(), loadBalancers, this, request, instance, catalog),
-                ServiceBalancer.targetOf(instance));
+                        service.service(), loadBalancers, this, request, instance, origin),
+                target);
         if (isWebSocket(request)) {
             // Do not track a WebSocket as a call: it lasts until the user disconnects, and the
             // gateway does not report whether it could connect. Open a test connection to the
             // instance instead.
             balancerOf(mark).requestCheck(instance, now);
         } else {
-            running.put(request, new Started(balancerOf(mark).start(instance, now), catalog));
+            running.put(request, new Started(balancerOf(mark).start(instance, now), origin));
         }
         log.update();
     }
@@ -213,7 +247,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         boolean isFromRedirect = failure == ConnectionFailure.TLS && !usesTls(called, request);
         boolean hasSpringRetry = request.getContext() instanceof RetryableRequestContext;
         if (clientRetry != null && !isFromRedirect && !hasSpringRetry) {
-            clientRetry.allow(exception, retryAfter(exception, called, isGateway, started.catalog));
+            clientRetry.allow(exception, retryAfter(exception, called, isGateway, started.origin));
         }
         if (failure == null || isFromRedirect) {
             Outcome outcome = ClientExceptions.outcomeOf(exception);
@@ -232,9 +266,47 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     }
 
     @Nullable Retry retryAfter(
-            Throwable exception, ServiceInstance called, boolean isGateway, Catalog atStart) {
-        return Retry.after(
-                exception, called, isGateway, log.entriesIn(atStart), log.entriesIn(log.catalog()));
+            Throwable exception, ServiceInstance called, boolean isGateway, Origin origin) {
+        RetryRouting routing = origin.routing;
+        return routing == null
+                ? null
+                : Retry.after(
+                        exception,
+                        called,
+                        isGateway,
+                        log.entriesIn(origin.catalog),
+                        log.entriesIn(log.catalog()),
+                        routing);
+    }
+
+    /**
+     * Returns null if retries are off, or if it is unknown which instances the application allows
+     * for the request.
+     */
+    private @Nullable RetryRouting routingOf(Request<?> request, Target called) {
+        Choice choice = choices.remove(request);
+        if (clientRetry == null) {
+            return null;
+        }
+        return switch (chooser.obtain()) {
+            // A gateway's own filter may have bypassed the load balancer, or overruled it.
+            case GOSSIP -> choice != null && choice.target.equals(called) ? choice.routing : null;
+            case SPRING -> lookup.hasStandardClient ? RetryRouting.CHOOSE_AGAIN : null;
+            case APPLICATION -> null;
+        };
+    }
+
+    private Chooser findChooser() {
+        String name = service.service();
+        Object bean = loadBalancers.getInstance(name);
+        if (bean != null && bean.getClass() == LoadBalancerPostProcessor.Replacement.class) {
+            return Chooser.GOSSIP;
+        }
+        return RetryRouting.isSprings(bean)
+                        && RetryRouting.isSprings(
+                                loadBalancers.getInstance(name, ServiceInstanceListSupplier.class))
+                ? Chooser.SPRING
+                : Chooser.APPLICATION;
     }
 
     /** Passes on what the {@link Balancer} has to report. */

@@ -1,7 +1,5 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.internal.balancer.Target;
-
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
@@ -12,6 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Retries a GET, HEAD or OPTIONS request of an HTTP client once, as {@link Retry} allows.
@@ -25,10 +25,22 @@ public final class ClientRetry {
     private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
     /** The retry for which this thread is about to choose an instance. */
-    private static final ThreadLocal<Retry> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable Retry> CURRENT = new ThreadLocal<>();
 
     private final Map<Throwable, @Nullable Retry> allowed =
             Collections.synchronizedMap(new WeakHashMap<>());
+
+    private final Predicate<String> services;
+
+    /** Creates the retry for the services whose names match. */
+    public ClientRetry(Predicate<String> services) {
+        this.services = services;
+    }
+
+    /** Returns whether calls to a service may be retried, by clients and gateways alike. */
+    boolean appliesTo(String service) {
+        return services.test(service);
+    }
 
     /** An attempt to send a request and receive the response. */
     interface Attempt<T, E extends Exception> {
@@ -40,12 +52,23 @@ public final class ClientRetry {
     }
 
     /**
-     * Returns the address at which the first attempt failed, so that the load balancer can avoid
-     * it. Returns null unless this thread is running a retry.
+     * Returns the retry for which this thread is choosing an instance, or null for a first attempt.
      */
-    static @Nullable Target failedTarget() {
-        Retry retry = CURRENT.get();
-        return retry == null ? null : retry.failed();
+    static @Nullable Retry current() {
+        return CURRENT.get();
+    }
+
+    /**
+     * Asks a load balancer for an instance, and lets it find the retry as the {@linkplain #current
+     * current} one.
+     */
+    static <T> T choose(@Nullable Retry retry, Supplier<T> choice) {
+        CURRENT.set(retry);
+        try {
+            return choice.get();
+        } finally {
+            CURRENT.remove();
+        }
     }
 
     /** Abandons this thread's retry, if it has one, unless it accepts the chosen instance. */

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.balancer.Target;
 
 import org.jspecify.annotations.Nullable;
@@ -11,10 +10,13 @@ import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.http.HttpHeaders;
 
+import reactor.core.publisher.Mono;
+
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -52,7 +54,7 @@ final class GatewayAttempts {
             CallReporter reporter,
             Request<Object> request,
             ServiceInstance instance,
-            Catalog catalog) {
+            CallReporter.Origin origin) {
 
         /**
          * Returns the retry that a failure allows. Returns null if it allows none, or if a filter
@@ -63,18 +65,27 @@ final class GatewayAttempts {
                     Pattern.compile(Pattern.quote(address()) + "\\b").asPredicate();
             return headers.headerSet().stream().map(Object::toString).anyMatch(hasAddress)
                     ? null
-                    : reporter.retryAfter(exception, instance, true, catalog);
+                    : reporter.retryAfter(exception, instance, true, origin);
         }
 
         private String address() {
             return instance.getHost() + ":" + instance.getPort();
         }
 
+        /** Returns the instance for a retry, or nothing if the call fails with its first error. */
+        Mono<ServiceInstance> chooseFor(Retry retry) {
+            var balancer = Objects.requireNonNull(loadBalancers.getInstance(service));
+            return Mono.from(ClientRetry.choose(retry, () -> balancer.choose(request)))
+                    .filter(chosen -> chosen.hasServer() || retry.accepts(null))
+                    .map(chosen -> next(chosen.getServer()))
+                    .filter(retry::accepts);
+        }
+
         /**
          * Returns {@code other} as the instance for the retry. If it is null, or would downgrade
          * the call from TLS to plain HTTP, the original instance is tried again.
          */
-        ServiceInstance next(@Nullable ServiceInstance other) {
+        private ServiceInstance next(@Nullable ServiceInstance other) {
             return other == null || instance.isSecure() && !other.isSecure() ? instance : other;
         }
     }

@@ -8,6 +8,7 @@ import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
 import io.gossipdiscovery.spring.internal.lane.Lanes;
 import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup.Scope;
+import io.gossipdiscovery.spring.internal.loadbalancer.RetryRouting.FirstList;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -48,6 +49,8 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
      */
     private final ServiceInstanceListSupplier rules;
 
+    private final boolean hasOnlySpringsSuppliers;
+
     /**
      * A fast path that refreshes the list of instances without calling the application's instance
      * suppliers ({@link #rules}). It is null unless a lookup has shown that those suppliers neither
@@ -58,8 +61,11 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     /**
      * The input for one load balancing decision: the request, the instances already tried, and
      * whether the call must stay in this site.
+     *
+     * @param retry null unless this is the built-in retry
      */
-    private record Attempt(Request<?> request, List<Target> tried, boolean staysInSite) {
+    private record Attempt(
+            Request<?> request, List<Target> tried, boolean staysInSite, @Nullable Retry retry) {
         Scope scope(CandidateSubset offer) {
             return new Scope(offer, staysInSite);
         }
@@ -78,6 +84,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
         this.service = service;
         this.lookup = lookup;
         this.reporter = reporter;
+        hasOnlySpringsSuppliers = RetryRouting.isSprings(supplier);
         ServiceInstanceListSupplier inner = supplier;
         boolean isCached = false;
         // Bypass Spring's retry, caching and zone suppliers, because the Balancer does their work.
@@ -110,7 +117,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     @Override
     @SuppressWarnings("rawtypes")
     public Flux<List<ServiceInstance>> get(Request request) {
-        Target resent = ClientRetry.failedTarget();
+        Retry resent = ClientRetry.current();
         return Mono.deferContextual(
                         context -> {
                             IncomingHeaders incoming = IncomingHeaders.current(context);
@@ -135,19 +142,20 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
                                                                 service.service(),
                                                                 mark,
                                                                 attempt.tried)))
-                        .map(List::of);
+                        // The suppliers have not run, so they have allowed no shared instance.
+                        .map(it -> List.of(remember(attempt, it, List.of())));
         return inLane.switchIfEmpty(
                 Mono.defer(() -> choose(attempt)).flatMap(inLane::defaultIfEmpty));
     }
 
     private Attempt attempt(
             Request<?> request,
-            @Nullable Target resent,
+            @Nullable Retry resent,
             ContextView context,
             IncomingHeaders incoming) {
         List<Target> tried = new ArrayList<>(GatewayAttempts.tried(request));
         if (resent != null) {
-            tried.add(resent);
+            tried.add(resent.failed());
         }
         if (request.getContext() instanceof RetryableRequestContext retry
                 && retry.getPreviousServiceInstance() != null) {
@@ -156,30 +164,36 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
         WebClientAttempt webClient = context.getOrDefault(WebClientAttempt.class, null);
         if (webClient != null) {
             webClient.chooses(request, reporter);
-            tried.addAll(webClient.tried());
         }
         boolean staysInSite =
                 lookup.hasOtherSites()
                         && (CallHeaders.isFailover(request, service.service())
                                 || incoming.isFailoverOf(service.service()));
-        return new Attempt(request, tried, staysInSite);
+        return new Attempt(request, tried, staysInSite, resent);
     }
 
     private Mono<List<ServiceInstance>> choose(Attempt attempt) {
+        return pick(attempt)
+                .map(
+                        instance -> {
+                            reporter.follow();
+                            if (instance.isPresent() && !attempt.tried.isEmpty()) {
+                                service.retries.increment();
+                            }
+                            return instance.map(List::of).orElse(List.of());
+                        });
+    }
+
+    private Mono<Optional<ServiceInstance>> pick(Attempt attempt) {
+        if (attempt.retry != null && attempt.retry.routing() instanceof FirstList first) {
+            service.followGossip(lookup.node.catalog());
+            return Mono.just(pick(attempt, first.remaining(allInstances())));
+        }
         Mono<Void> update = updateWithoutRules;
-        Mono<Optional<ServiceInstance>> picked =
-                update == null
-                        ? applyRules(attempt, CandidateSubset.PREFERRED)
-                                .flatMap(left -> pickOrWiden(attempt, left))
-                        : update.then(Mono.fromSupplier(() -> pickOfAll(attempt)));
-        return picked.map(
-                instance -> {
-                    reporter.follow();
-                    if (instance.isPresent() && !attempt.tried.isEmpty()) {
-                        service.retries.increment();
-                    }
-                    return instance.map(List::of).orElse(List.of());
-                });
+        return update == null
+                ? applyRules(attempt, CandidateSubset.PREFERRED)
+                        .flatMap(left -> pickOrWiden(attempt, left))
+                : update.then(Mono.fromSupplier(() -> pickOfAll(attempt)));
     }
 
     private Optional<ServiceInstance> pickOfAll(Attempt attempt) {
@@ -187,7 +201,25 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     }
 
     private Optional<ServiceInstance> pick(Attempt attempt, List<ServiceInstance> left) {
-        return service.balancer().pick(left, attempt.tried, System.nanoTime());
+        return service.balancer()
+                .pick(left, attempt.tried, System.nanoTime())
+                .map(it -> remember(attempt, it, left));
+    }
+
+    /** Tells the reporter where a retry of this attempt may go, and returns the chosen instance. */
+    private ServiceInstance remember(
+            Attempt attempt, ServiceInstance chosen, List<ServiceInstance> allowed) {
+        reporter.chose(
+                attempt.request,
+                chosen,
+                hasOnlySpringsSuppliers && lookup.hasStandardClient
+                        ? RetryRouting.CHOOSE_AGAIN
+                        : new FirstList(List.copyOf(allowed), allInstances()));
+        return chosen;
+    }
+
+    private List<ServiceInstance> allInstances() {
+        return service.balancer().offer(CandidateSubset.ALL, System.nanoTime());
     }
 
     /**
@@ -199,7 +231,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
             Attempt attempt, List<ServiceInstance> preferred) {
         var picked = service.balancer().pickIfHealthy(preferred, attempt.tried, System.nanoTime());
         if (picked.isPresent()) {
-            return Mono.just(picked);
+            return Mono.just(picked.map(it -> remember(attempt, it, preferred)));
         }
         return ifWider(attempt, CandidateSubset.CONNECTABLE, CandidateSubset.PREFERRED)
                 .filter(left -> !left.isEmpty())

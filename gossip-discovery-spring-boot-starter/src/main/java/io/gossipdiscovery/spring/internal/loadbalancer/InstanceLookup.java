@@ -58,6 +58,12 @@ public final class InstanceLookup {
     /** The current runs that ask for more than the preferred instances. */
     private final Set<Run> widerRuns = ConcurrentHashMap.newKeySet();
 
+    /** Whether the chain has asked a discovery client that contains no code of the application. */
+    volatile boolean hasStandardClient;
+
+    /** Whether the chain has looked up another service, as it does to serve an alias. */
+    volatile boolean asksForOtherServices;
+
     /** Which instances the chain gets. */
     record Scope(CandidateSubset offer, boolean staysInSite) {}
 
@@ -97,18 +103,20 @@ public final class InstanceLookup {
         this.service = service;
         this.merger = merger;
         this.cacheTime = cacheTime;
-        cache = new SupplierCache(this::currentOffer, cacheTime, System::nanoTime);
+        cache = new SupplierCache(this::currentOffer, node::catalog, cacheTime, System::nanoTime);
     }
 
     /**
-     * Only the chain itself learns of a change in another registry, so such instances always count
-     * as changed.
+     * Only the chain itself learns of a change in another registry or another service, so such
+     * instances always count as changed.
      */
     private List<ServiceInstance> currentOffer() {
         boolean isCurrent = service.followGossip(node.catalog());
         Run run = current.get();
         List<ServiceInstance> offer = offer(run == null ? widestScope(() -> true) : run.scope);
-        return isCurrent || offer.isEmpty() ? offer : new ArrayList<>(offer);
+        return (isCurrent || offer.isEmpty()) && !asksForOtherServices
+                ? offer
+                : new ArrayList<>(offer);
     }
 
     /** Returns the client that the chain asks in place of the application's. */

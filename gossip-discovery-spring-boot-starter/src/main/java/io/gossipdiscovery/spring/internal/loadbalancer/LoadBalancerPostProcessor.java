@@ -37,7 +37,7 @@ public final class LoadBalancerPostProcessor implements BeanPostProcessor {
         if (!(bean instanceof RoundRobinLoadBalancer) || !isSpringsDefault(name)) {
             return bean;
         }
-        return new RoundRobinLoadBalancer(
+        return new Replacement(
                 new ObjectProvider<>() {
                     @Override
                     public ServiceInstanceListSupplier getObject() {
@@ -45,6 +45,15 @@ public final class LoadBalancerPostProcessor implements BeanPostProcessor {
                     }
                 },
                 service);
+    }
+
+    /**
+     * Has a class of its own, which tells it apart from a balancer that the application defines.
+     */
+    static class Replacement extends RoundRobinLoadBalancer {
+        Replacement(ObjectProvider<ServiceInstanceListSupplier> supplier, String service) {
+            super(supplier, service);
+        }
     }
 
     private boolean isSpringsDefault(String name) {

@@ -20,8 +20,10 @@ import java.util.stream.Stream;
  * @param failed the address of the first attempt
  * @param wasConnected whether the first attempt may have reached the instance
  * @param destinations the addresses that may get the retry
+ * @param routing how the load balancer chooses the instance for the retry
  */
-record Retry(Target failed, boolean wasConnected, Predicate<Target> destinations) {
+record Retry(
+        Target failed, boolean wasConnected, Predicate<Target> destinations, RetryRouting routing) {
     /**
      * Returns the retry that a failure allows, or null if it allows none.
      *
@@ -33,7 +35,8 @@ record Retry(Target failed, boolean wasConnected, Predicate<Target> destinations
             ServiceInstance called,
             boolean isGateway,
             List<CatalogEntry> before,
-            List<CatalogEntry> now) {
+            List<CatalogEntry> now,
+            RetryRouting routing) {
         Target failed = ServiceBalancer.targetOf(called);
         var failure = ClientExceptions.failureOf(exception, called, isGateway).orElse(null);
         if (Thread.currentThread().isInterrupted()) {
@@ -41,12 +44,14 @@ record Retry(Target failed, boolean wasConnected, Predicate<Target> destinations
         }
         if (failure == ConnectionFailure.BROKEN
                 || ClientExceptions.isClosedWhileSending(exception, called, isGateway)) {
+            // A gateway may call the same instance again, because its idle connections often break
+            // while the instance is healthy.
             return ClientExceptions.isFromHandlingTheResponse(exception)
                     ? null
-                    : new Retry(failed, true, next -> !next.equals(failed));
+                    : new Retry(failed, true, next -> isGateway || !next.equals(failed), routing);
         }
         if (failure != null) {
-            return new Retry(failed, false, next -> true);
+            return new Retry(failed, false, next -> true, routing);
         }
         // Gossip says nothing about an address that it has never listed, such as the fallback.
         boolean isSuspectOrRemoved =
@@ -56,13 +61,16 @@ record Retry(Target failed, boolean wasConnected, Predicate<Target> destinations
                 ? new Retry(
                         failed,
                         true,
-                        next -> statesAt(next, now).anyMatch(InstanceState.UP::equals))
+                        next -> statesAt(next, now).anyMatch(InstanceState.UP::equals),
+                        routing)
                 : null;
     }
 
     /** Returns whether the retry goes ahead with the load balancer's choice, which may be none. */
     boolean accepts(@Nullable ServiceInstance next) {
-        return next == null ? !wasConnected : destinations.test(ServiceBalancer.targetOf(next));
+        return next == null
+                ? !wasConnected && routing instanceof RetryRouting.ChooseAgain
+                : destinations.test(ServiceBalancer.targetOf(next));
     }
 
     private static Stream<InstanceState> statesAt(Target address, List<CatalogEntry> entries) {

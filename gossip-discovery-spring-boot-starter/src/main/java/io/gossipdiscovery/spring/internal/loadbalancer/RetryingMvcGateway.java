@@ -7,10 +7,8 @@ import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletRequestWrapper;
 import jakarta.servlet.http.HttpServletRequest;
 
-import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.DefaultResponse;
-import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.gateway.server.mvc.common.MvcUtils;
 import org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange;
 import org.springframework.http.HttpHeaders;
@@ -51,8 +49,8 @@ public final class RetryingMvcGateway implements ProxyExchange {
                 throw e;
             }
             first.reporter().failed(first.request(), e);
-            ServiceInstance next = first.next(chooseAgain(first));
-            if (!retry.accepts(next)) {
+            ServiceInstance next = first.chooseFor(retry).block();
+            if (next == null) {
                 throw e;
             }
             return resend(request, url, first, next);
@@ -81,12 +79,6 @@ public final class RetryingMvcGateway implements ProxyExchange {
         // Only the start of the retry is reported here. The load balancer's filter reports its end.
         first.reporter().onStartRequest(first.request(), new DefaultResponse(next));
         return sender.exchange(second.build());
-    }
-
-    private static @Nullable ServiceInstance chooseAgain(Attempt first) {
-        LoadBalancerClient balancer =
-                first.loadBalancers().getInstance(first.service(), LoadBalancerClient.class);
-        return balancer == null ? null : balancer.choose(first.service(), first.request());
     }
 
     /**

@@ -48,7 +48,7 @@ public class RetryingWebClientFilter extends ReactorLoadBalancerExchangeFilterFu
         return Mono.deferContextual(
                 context -> {
                     Retry retry = context.get(WebClientAttempt.class).retry;
-                    return super.choose(service, request)
+                    return ClientRetry.choose(retry, () -> super.choose(service, request))
                             .doOnNext(it -> ClientRetry.checkChoice(retry, it.getServer()));
                 });
     }

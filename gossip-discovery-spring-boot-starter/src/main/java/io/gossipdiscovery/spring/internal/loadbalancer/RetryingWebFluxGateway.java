@@ -20,7 +20,6 @@ import org.springframework.cloud.client.loadbalancer.LoadBalancerProperties.Stic
 import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.client.loadbalancer.ResponseData;
-import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalancer;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
 import org.springframework.cloud.gateway.filter.NettyRoutingFilter;
@@ -96,8 +95,7 @@ public final class RetryingWebFluxGateway implements BeanPostProcessor {
                                 return Mono.error(e);
                             }
                             first.reporter().failed(first.request(), e);
-                            return chooseAgain(first)
-                                    .filter(retry::accepts)
+                            return first.chooseFor(retry)
                                     .switchIfEmpty(Mono.error(e))
                                     .doOnNext(next -> reportRetry(first, e, next, exchange))
                                     .flatMap(
@@ -112,14 +110,6 @@ public final class RetryingWebFluxGateway implements BeanPostProcessor {
     private static boolean hasRetryFilter(ServerWebExchange exchange) {
         Route route = exchange.getRequiredAttribute(ServerWebExchangeUtils.GATEWAY_ROUTE_ATTR);
         return route.getFilters().toString().contains("[Retry ");
-    }
-
-    private static Mono<ServiceInstance> chooseAgain(Attempt first) {
-        ReactiveLoadBalancer<ServiceInstance> balancer =
-                Objects.requireNonNull(first.loadBalancers().getInstance(first.service()));
-        return Mono.from(balancer.choose(first.request()))
-                .map(chosen -> first.next(chosen.getServer()))
-                .defaultIfEmpty(first.instance());
     }
 
     /** Notifies the load balancer's lifecycle listeners of the failed attempt and the new one. */

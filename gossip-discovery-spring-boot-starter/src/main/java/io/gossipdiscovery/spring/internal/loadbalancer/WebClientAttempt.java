@@ -1,22 +1,18 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.internal.balancer.Target;
-
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.loadbalancer.Request;
 
 import reactor.core.publisher.Mono;
 
-import java.util.List;
 import java.util.function.Supplier;
 
 /**
  * The state of one attempt to send a {@code WebClient} request. It is stored in Reactor's context,
  * where the load balancer can find it.
  *
- * <p>For a retry, it holds the addresses that have already failed, so that the load balancer avoids
- * them. It also notifies the {@link CallReporter} if the request is cancelled, because Spring Cloud
- * does not report cancellations.
+ * <p>It holds the retry, if the attempt is one. It also notifies the {@link CallReporter} if the
+ * request is cancelled, because Spring Cloud does not report cancellations.
  */
 final class WebClientAttempt {
     final @Nullable Retry retry;
@@ -49,10 +45,6 @@ final class WebClientAttempt {
                                         }
                                     });
                 });
-    }
-
-    List<Target> tried() {
-        return retry == null ? List.of() : List.of(retry.failed());
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import static io.gossipdiscovery.spring.internal.loadbalancer.RetryRouting.CHOOSE_AGAIN;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,7 +17,7 @@ import java.net.ConnectException;
 
 /** When a request is sent again. */
 class ClientRetryTest {
-    private final ClientRetry clientRetry = new ClientRetry();
+    private final ClientRetry clientRetry = new ClientRetry(service -> true);
     private int attempts;
     private boolean mayRepeat = true;
 
@@ -83,7 +85,9 @@ class ClientRetryTest {
         RuntimeException failure =
                 new IllegalStateException(new ConnectException("attempt " + attempts));
         if (cannotConnect) {
-            clientRetry.allow(failure, new Retry(new Target("127.0.0.1", 1), false, next -> true));
+            clientRetry.allow(
+                    failure,
+                    new Retry(new Target("127.0.0.1", 1), false, next -> true, CHOOSE_AGAIN));
         }
         throw failure;
     }

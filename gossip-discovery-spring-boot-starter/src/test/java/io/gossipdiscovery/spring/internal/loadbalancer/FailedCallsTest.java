@@ -86,7 +86,7 @@ class FailedCallsTest {
     @BeforeAll
     static void start() {
         once = start(LONG, NO_RETRY, NO_RESEND);
-        resending = start(LONG, NO_RETRY);
+        resending = start(LONG, NO_RETRY, "gossip.discovery.load-balancer.retry=true");
         retrying = start(LONG, NO_RESEND, "spring.cloud.loadbalancer.retry.enabled=true");
     }
 

@@ -385,7 +385,8 @@ class FallbackCallsTest {
                         new Class<?>[] {Clients.class},
                         "gossip.discovery.load-balancer.fallback=http://127.0.0.1:"
                                 + platform.instance.port(),
-                        "spring.cloud.loadbalancer.retry.enabled=false")) {
+                        "spring.cloud.loadbalancer.retry.enabled=false",
+                        "gossip.discovery.load-balancer.retry=true")) {
             node(retrying).register(instance.withPort(1));
             ToDoubleFunction<String> count =
                     name ->

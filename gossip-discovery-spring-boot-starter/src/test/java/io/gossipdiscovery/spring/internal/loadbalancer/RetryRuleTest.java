@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import static io.gossipdiscovery.spring.internal.loadbalancer.RetryRouting.CHOOSE_AGAIN;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -60,7 +62,8 @@ class RetryRuleTest {
     @Test
     void aTimeoutIsRetriedOnlyIfGossipSuspectsOrHasRemovedTheInstance() {
         assertThat(after(TIMEOUT, SUSPECT)).isNotNull();
-        assertThat(Retry.after(TIMEOUT, HEALTHY, false, entries, List.of())).isNotNull();
+        assertThat(Retry.after(TIMEOUT, HEALTHY, false, entries, List.of(), CHOOSE_AGAIN))
+                .isNotNull();
         assertThat(after(TIMEOUT, HEALTHY)).isNull();
         assertThat(after(TIMEOUT, UNLISTED)).isNull();
     }
@@ -100,6 +103,34 @@ class RetryRuleTest {
     }
 
     @Test
+    void aGatewayCallsTheSameInstanceAgainAfterABrokenConnectionButNotAfterATimeout() {
+        assertThat(
+                        Retry.after(
+                                        new EOFException(),
+                                        HEALTHY,
+                                        true,
+                                        entries,
+                                        entries,
+                                        CHOOSE_AGAIN)
+                                .accepts(HEALTHY))
+                .isTrue();
+        assertThat(
+                        Retry.after(TIMEOUT, SUSPECT, true, entries, entries, CHOOSE_AGAIN)
+                                .accepts(SUSPECT))
+                .isFalse();
+    }
+
+    @Test
+    void theFirstListLosesInstancesThatHaveLeftAndGainsNone() {
+        var first =
+                new RetryRouting.FirstList(
+                        List.of(HEALTHY, SUSPECT, UNLISTED), List.of(HEALTHY, SUSPECT));
+
+        assertThat(first.remaining(List.of(HEALTHY, OTHER_SUSPECT)))
+                .containsExactly(HEALTHY, UNLISTED);
+    }
+
+    @Test
     void aCancelledCallIsNotRetried() {
         assertThat(after(new ClosedByInterruptException(), SUSPECT)).isNull();
         assertThat(after(new IOException(new InterruptedException()), SUSPECT)).isNull();
@@ -121,7 +152,7 @@ class RetryRuleTest {
 
     @Test
     void anAbandonedRetryLeavesTheFirstFailure() {
-        ClientRetry client = new ClientRetry();
+        ClientRetry client = new ClientRetry(service -> true);
         client.allow(TIMEOUT, after(TIMEOUT, SUSPECT));
         ClientRetry.Attempt<String, Exception> first =
                 () -> {
@@ -137,7 +168,7 @@ class RetryRuleTest {
     }
 
     private static Retry after(Exception failure, ServiceInstance called) {
-        return Retry.after(failure, called, false, entries, entries);
+        return Retry.after(failure, called, false, entries, entries, CHOOSE_AGAIN);
     }
 
     private static ServiceInstance at(int port) {

@@ -12,7 +12,7 @@ class SupplierCacheTest {
     private List<String> offer = List.of("a");
     private long now;
     private final SupplierCache cache =
-            new SupplierCache(() -> offer, Duration.ofNanos(1000), () -> now);
+            new SupplierCache(() -> offer, Object::new, Duration.ofNanos(1000), () -> now);
 
     @Test
     void aResultIsKeptForALimitedTime() {

@@ -73,6 +73,7 @@ class WhoGetsCallsTest {
                         "caller",
                         sources,
                         NO_RETRY,
+                        "gossip.discovery.load-balancer.retry=true",
                         "gossip.discovery.load-balancer.ejection-time=0",
                         "gossip.discovery.zone=a",
                         "spring.cloud.loadbalancer.configurations=zone-preference");

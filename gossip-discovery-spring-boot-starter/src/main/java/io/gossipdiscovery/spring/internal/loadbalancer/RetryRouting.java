@@ -1,0 +1,67 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.util.ClassUtils;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * How a retry finds an instance that the application's routing rules allow for its request.
+ *
+ * <p>Spring's suppliers and balancers decide by the request, so they can choose again. Code of the
+ * application may depend on a context, such as a thread-local, that has gone or belongs to another
+ * request by then.
+ */
+sealed interface RetryRouting {
+    RetryRouting CHOOSE_AGAIN = new ChooseAgain();
+
+    /** The suppliers run again. */
+    record ChooseAgain() implements RetryRouting {}
+
+    /**
+     * The retry picks from the first attempt's list, without running the suppliers.
+     *
+     * @param allowed the instances that the suppliers returned for the first attempt
+     * @param offered all instances that the balancer had at that time
+     */
+    record FirstList(List<ServiceInstance> allowed, List<ServiceInstance> offered)
+            implements RetryRouting {
+
+        /** Returns the allowed instances, except those that have since left or changed. */
+        List<ServiceInstance> remaining(List<ServiceInstance> offeredNow) {
+            Set<ServiceInstance> current = new HashSet<>(offeredNow);
+            // Suppliers may wrap an instance, so only its address identifies it.
+            Set<Target> outdated =
+                    offered.stream()
+                            .filter(it -> !current.contains(it))
+                            .map(ServiceBalancer::targetOf)
+                            .collect(Collectors.toSet());
+            return allowed.stream()
+                    .filter(it -> !outdated.contains(ServiceBalancer.targetOf(it)))
+                    .toList();
+        }
+    }
+
+    /**
+     * Returns whether a balancer, or a whole chain of suppliers, is Spring's own, without a
+     * subclass or a proxy.
+     */
+    static boolean isSprings(@Nullable Object part) {
+        return part != null
+                && part.getClass()
+                        .getPackageName()
+                        .equals(ServiceInstanceListSupplier.class.getPackageName())
+                && part.getClass() == ClassUtils.getUserClass(part)
+                && (!(part instanceof DelegatingServiceInstanceListSupplier chain)
+                        || isSprings(chain.getDelegate()));
+    }
+}
