@@ -22,7 +22,7 @@ class GeneratedIncidentsTest {
      * An ordinary build runs 100 of them, which the sabotaged versions need to exceed their
      * budgets.
      */
-    @RandomSeeds(value = 500, countProperty = "sim.incidents")
+    @RandomSeeds(value = 1000, countProperty = "sim.incidents")
     void eachStatementIsTrueAndFailingCallsAreTold(long seed) {
         Stream.of(Sabotage.values()).forEach(it -> scores.putIfAbsent(it, new Score()));
         new IncidentRun(seed, scores).run();

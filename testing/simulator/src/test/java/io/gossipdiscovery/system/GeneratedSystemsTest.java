@@ -40,7 +40,7 @@ class GeneratedSystemsTest {
     }
 
     /** {@code -Dsim.systems=3000} runs more of them. */
-    @RandomSeeds(value = 100, countProperty = "sim.systems")
+    @RandomSeeds(value = 200, countProperty = "sim.systems")
     void noRuleIsBroken(long seed) {
         new SystemRun(seed, keys).run(seed % LONG_RUN_INTERVAL == 0);
     }

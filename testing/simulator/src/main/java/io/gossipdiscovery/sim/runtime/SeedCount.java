@@ -1,11 +1,11 @@
 package io.gossipdiscovery.sim.runtime;
 
 /**
- * Decides how many of a test's seeds run. An ordinary build runs the first 20 %, and the checks
+ * Decides how many of a test's seeds run. An ordinary build runs the first 10 %, and the checks
  * before a release run all of them, with {@code -Dsim.percent=100}.
  */
 public final class SeedCount {
-    private static final int PERCENT = Integer.getInteger("sim.percent", 20);
+    private static final int PERCENT = Integer.getInteger("sim.percent", 10);
 
     private SeedCount() {}
 

@@ -7,12 +7,12 @@ import org.junit.jupiter.api.Test;
 class RandomSeedsTest {
     private static final String COUNT = "sim.test.count";
 
-    @RandomSeeds(value = 15, countProperty = COUNT)
+    @RandomSeeds(value = 30, countProperty = COUNT)
     void configurable(long seed) {}
 
     @Test
     void theSeedsFollowTheFirstOne() throws NoSuchMethodException {
-        assertThat(seeds("configurable", 7)).startsWith(7, 8, 9).hasSize(SeedCount.of(15));
+        assertThat(seeds("configurable", 7)).startsWith(7, 8, 9).hasSize(SeedCount.of(30));
     }
 
     @Test
