@@ -8,7 +8,6 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.integration.Callers.Caller;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -67,7 +66,7 @@ class RetryRoutingTest {
         ASYNCHRONOUS_SUBCLASS(Reach.SAME_VERSION, RoutingRules.AsynchronousSubclass.class),
         OWN_DISCOVERY_CLIENT(Reach.SAME_VERSION, RoutingRules.OwnDiscoveryClient.class),
         OWN_SUPPLIER_FOR_SPRINGS_BALANCER(
-                Reach.NOWHERE, RoutingRules.OwnSupplier.class, RoutingRules.SpringsBalancer.class),
+                Reach.NOWHERE, RoutingRules.SpringsBalancerWithPrivateSupplier.class),
         OWN_BALANCER(Reach.NOWHERE, RoutingRules.OwnBalancer.class),
         OWN_FILTERS(Reach.NOWHERE);
 
@@ -202,12 +201,7 @@ class RetryRoutingTest {
      * succeeds.
      */
     private boolean callFaulty(Caller caller, String method) {
-        // Ends the ejections, including those of instances that only a supplier knows.
         caller.forgetEarlierCalls();
-        caller.application()
-                .getBean(ApplicationRouting.class)
-                .balancer(SERVICE)
-                .ifPresent(it -> it.useMerged(List.of()));
         for (int i = 0; i < 100; i++) {
             Stream.of(faulty, sibling, other).forEach(it -> it.arrivals.clear());
             RoutingRules.attempts.clear();

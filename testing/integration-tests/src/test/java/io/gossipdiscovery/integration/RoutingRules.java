@@ -130,8 +130,7 @@ final class RoutingRules {
         @Bean
         ServiceInstanceListSupplier supplier(ConfigurableApplicationContext context) {
             DiscoveryClient narrowing =
-                    new CompositeDiscoveryClient(
-                            List.of(context.getParent().getBean(DiscoveryClient.class))) {
+                    new CompositeDiscoveryClient(List.of(context.getBean(DiscoveryClient.class))) {
                         @Override
                         public List<ServiceInstance> getInstances(String service) {
                             return keepWanted(super.getInstances(service));
@@ -142,11 +141,18 @@ final class RoutingRules {
         }
     }
 
+    static class SpringsBalancerWithPrivateSupplier {
+        @Bean
+        ReactorServiceInstanceLoadBalancer balancer(ServiceInstanceListSupplier supplier) {
+            return new RoundRobinLoadBalancer(
+                    new SimpleObjectProvider<>(narrow(supplier)), SERVICE);
+        }
+    }
+
     static class OwnBalancer {
         @Bean
         ReactorServiceInstanceLoadBalancer balancer(ServiceInstanceListSupplier supplier) {
-            return new RoundRobinLoadBalancer(new SimpleObjectProvider<>(narrow(supplier)), SERVICE)
-                    ::choose;
+            return new SpringsBalancerWithPrivateSupplier().balancer(supplier)::choose;
         }
     }
 

@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.internal.actuator;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
 import io.gossipdiscovery.internal.node.NodeDiagnostics;
 import io.gossipdiscovery.internal.node.RunningNode;
@@ -390,24 +391,15 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     }
 
     private static long countOutliers(List<ServiceBalancer> balancers, boolean isSlow) {
-        return balancers.stream()
-                .flatMap(
-                        it ->
-                                it
-                                        .balancer()
-                                        .snapshot(System.nanoTime())
-                                        .statistics()
-                                        .entrySet()
-                                        .stream())
-                .filter(
-                        it ->
-                                it.getValue()
-                                        .outlier()
-                                        .filter(how -> how.isSlow() == isSlow)
-                                        .isPresent())
-                .map(Map.Entry::getKey)
-                .distinct()
-                .count();
+        Set<Target> outliers = new HashSet<>();
+        for (ServiceBalancer service : balancers) {
+            for (var it : service.balancer().snapshot(System.nanoTime()).statistics().entrySet()) {
+                if (it.getValue().outlier().filter(how -> how.isSlow() == isSlow).isPresent()) {
+                    outliers.add(it.getKey());
+                }
+            }
+        }
+        return outliers.size();
     }
 
     private static long count(RunningNode running, MemberStatus status) {

@@ -10,6 +10,7 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
 import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
+import org.springframework.cloud.loadbalancer.core.DiscoveryClientServiceInstanceListSupplier;
 
 import reactor.core.publisher.Mono;
 
@@ -60,7 +61,12 @@ final class BalancerDiscoveryClient implements DiscoveryClient {
             lookup.asksForOtherServices = true;
             return client.getInstances(service);
         }
-        lookup.hasStandardClient = isStandard;
+        if (isStandard
+                && !lookup.hasStandardClient
+                && InstanceLookup.STACK.getCallerClass()
+                        == DiscoveryClientServiceInstanceListSupplier.class) {
+            lookup.hasStandardClient = true;
+        }
         Optional<Scope> ofRun = lookup.joinRun(directUpdate);
         update.run();
         Scope scope =

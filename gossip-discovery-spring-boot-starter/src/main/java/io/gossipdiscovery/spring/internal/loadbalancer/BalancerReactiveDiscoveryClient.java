@@ -10,6 +10,7 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
 import org.springframework.cloud.client.discovery.simple.reactive.SimpleReactiveDiscoveryClient;
+import org.springframework.cloud.loadbalancer.core.DiscoveryClientServiceInstanceListSupplier;
 
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -77,7 +78,12 @@ final class BalancerReactiveDiscoveryClient implements ReactiveDiscoveryClient {
             lookup.asksForOtherServices = true;
             return client.getInstances(service);
         }
-        lookup.hasStandardClient = isStandard;
+        if (isStandard
+                && !lookup.hasStandardClient
+                && InstanceLookup.STACK.getCallerClass()
+                        == DiscoveryClientServiceInstanceListSupplier.class) {
+            lookup.hasStandardClient = true;
+        }
         Optional<Scope> ofRun = lookup.joinRun(directUpdate);
         return Flux.deferContextual(
                 context ->

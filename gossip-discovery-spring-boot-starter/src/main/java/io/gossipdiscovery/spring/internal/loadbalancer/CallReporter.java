@@ -20,7 +20,6 @@ import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.client.loadbalancer.ResponseData;
 import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
-import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.client.ClientHttpResponse;
@@ -108,7 +107,9 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     }
 
     void chose(Request<?> request, ServiceInstance instance, RetryRouting routing) {
-        choices.put(request, new Choice(ServiceBalancer.targetOf(instance), routing));
+        if (clientRetry != null) {
+            choices.put(request, new Choice(ServiceBalancer.targetOf(instance), routing));
+        }
     }
 
     /**
@@ -284,10 +285,10 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
      * for the request.
      */
     private @Nullable RetryRouting routingOf(Request<?> request, Target called) {
-        Choice choice = choices.remove(request);
         if (clientRetry == null) {
             return null;
         }
+        Choice choice = choices.remove(request);
         return switch (chooser.obtain()) {
             // A gateway's own filter may have bypassed the load balancer, or overruled it.
             case GOSSIP -> choice != null && choice.target.equals(called) ? choice.routing : null;
@@ -297,14 +298,11 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     }
 
     private Chooser findChooser() {
-        String name = service.service();
-        Object bean = loadBalancers.getInstance(name);
+        Object bean = loadBalancers.getInstance(service.service());
         if (bean != null && bean.getClass() == LoadBalancerPostProcessor.Replacement.class) {
             return Chooser.GOSSIP;
         }
-        return RetryRouting.isSprings(bean)
-                        && RetryRouting.isSprings(
-                                loadBalancers.getInstance(name, ServiceInstanceListSupplier.class))
+        return bean != null && RetryRouting.isSpringsBalancer(bean)
                 ? Chooser.SPRING
                 : Chooser.APPLICATION;
     }

@@ -84,7 +84,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
         this.service = service;
         this.lookup = lookup;
         this.reporter = reporter;
-        hasOnlySpringsSuppliers = RetryRouting.isSprings(supplier);
+        hasOnlySpringsSuppliers = RetryRouting.isSpringsChain(supplier);
         ServiceInstanceListSupplier inner = supplier;
         boolean isCached = false;
         // Bypass Spring's retry, caching and zone suppliers, because the Balancer does their work.
@@ -263,8 +263,9 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
         return lookup.run(() -> rules.get(attempt.request), attempt.scope(offer))
                 .doOnNext(
                         result -> {
-                            if (rules.getClass()
-                                    == DiscoveryClientServiceInstanceListSupplier.class) {
+                            if (lookup.hasStandardClient
+                                    && rules.getClass()
+                                            == DiscoveryClientServiceInstanceListSupplier.class) {
                                 updateWithoutRules = result.directUpdate();
                             }
                         })

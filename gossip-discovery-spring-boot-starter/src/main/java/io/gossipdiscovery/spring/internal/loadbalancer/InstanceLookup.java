@@ -46,6 +46,12 @@ import java.util.function.Supplier;
  */
 public final class InstanceLookup {
 
+    /**
+     * Tells a discovery client whether the application has wrapped it, which nothing else reveals.
+     */
+    static final StackWalker STACK =
+            StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+
     public final LoadBalancerCacheManager cache;
     final GossipNode node;
     final ServiceBalancer service;
@@ -58,7 +64,10 @@ public final class InstanceLookup {
     /** The current runs that ask for more than the preferred instances. */
     private final Set<Run> widerRuns = ConcurrentHashMap.newKeySet();
 
-    /** Whether the chain has asked a discovery client that contains no code of the application. */
+    /**
+     * Whether Spring's supplier gets the instances from discovery without any code of the
+     * application in between.
+     */
     volatile boolean hasStandardClient;
 
     /** Whether the chain has looked up another service, as it does to serve an alias. */

@@ -3,12 +3,14 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 
-import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
 
+import java.lang.reflect.Field;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -51,17 +53,30 @@ sealed interface RetryRouting {
         }
     }
 
-    /**
-     * Returns whether a balancer, or a whole chain of suppliers, is Spring's own, without a
-     * subclass or a proxy.
-     */
-    static boolean isSprings(@Nullable Object part) {
-        return part != null
-                && part.getClass()
-                        .getPackageName()
-                        .equals(ServiceInstanceListSupplier.class.getPackageName())
-                && part.getClass() == ClassUtils.getUserClass(part)
-                && (!(part instanceof DelegatingServiceInstanceListSupplier chain)
-                        || isSprings(chain.getDelegate()));
+    /** Returns whether a balancer and all its suppliers are Spring's own. */
+    static boolean isSpringsBalancer(Object balancer) {
+        // The balancer need not use the context's supplier, and only a private field tells which
+        // one it has.
+        Field field = ReflectionUtils.findField(balancer.getClass(), null, SingletonSupplier.class);
+        return isSprings(balancer)
+                && field != null
+                && field.trySetAccessible()
+                && ReflectionUtils.getField(field, balancer)
+                        instanceof SingletonSupplier<?> supplier
+                && isSpringsChain(supplier.obtain());
+    }
+
+    /** Returns whether a supplier and all its delegates are Spring's own. */
+    static boolean isSpringsChain(Object supplier) {
+        return isSprings(supplier)
+                && (!(supplier instanceof DelegatingServiceInstanceListSupplier outer)
+                        || isSpringsChain(outer.getDelegate()));
+    }
+
+    /** A subclass or a proxy does not count, because it may add rules. */
+    private static boolean isSprings(Object part) {
+        Class<?> type = part.getClass();
+        return type == ClassUtils.getUserClass(type)
+                && type.getPackageName().equals(ServiceInstanceListSupplier.class.getPackageName());
     }
 }

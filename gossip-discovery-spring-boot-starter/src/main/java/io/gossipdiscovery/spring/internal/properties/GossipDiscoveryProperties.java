@@ -231,8 +231,8 @@ public record GossipDiscoveryProperties(
      *     off.
      * @param retry Whether a GET, HEAD or OPTIONS request is sent to another instance, once, if the
      *     connection failed or broke, or if the request timed out at an instance that gossip
-     *     suspects or has removed. By default, it is, unless
-     *     spring.cloud.loadbalancer.retry.enabled is false.
+     *     suspects or has removed. Defaults to true, unless spring.cloud.loadbalancer.retry.enabled
+     *     is false.
      * @param choice How an instance is chosen within a priority. 'adaptive' is round robin in which
      *     calls move from a failing or overloaded instance to a better one. 'round-robin' never
      *     does that. A balancer that the application defines is used in both cases.
