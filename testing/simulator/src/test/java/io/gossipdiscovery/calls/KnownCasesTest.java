@@ -9,6 +9,7 @@ import io.gossipdiscovery.calls.Scenario.Service;
 import io.gossipdiscovery.calls.Scenario.Traffic;
 import io.gossipdiscovery.calls.Scenario.Work;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.List;
+import java.util.stream.LongStream;
 
 /** The cases that the caller must win, and those in which adaptive balancers are known to lose. */
 class KnownCasesTest {
@@ -66,8 +68,10 @@ class KnownCasesTest {
                 Arguments.of(new Condition.Bursts(40), 0.1));
     }
 
+    /** The ratio is taken over many seeds, because that of a single one can be off by half. */
     @ParameterizedTest
     @MethodSource("conditions")
+    @Tag("slow")
     void aBrokenInstanceIsAlsoAvoidedWhileAllInstancesAreAffected(
             Condition condition, double limit) {
         Traffic traffic = Traffic.of(1, 20, Work.of(0.1), 5 * condition.maxSlowness());
@@ -75,9 +79,17 @@ class KnownCasesTest {
 
         double ratio =
                 ScenarioRun.avoidableRatio(
-                        List.of(
-                                new Scenario(
-                                        1, Service.of(3, 50), traffic, incident, condition, 240)));
+                        LongStream.rangeClosed(1, 20)
+                                .mapToObj(
+                                        seed ->
+                                                new Scenario(
+                                                        seed,
+                                                        Service.of(3, 50),
+                                                        traffic,
+                                                        incident,
+                                                        condition,
+                                                        240))
+                                .toList());
 
         Results.printRow(condition.toString(), ratio);
         assertThat(ratio).isLessThanOrEqualTo(limit);
