@@ -70,7 +70,7 @@
         <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
         <!-- Most tests are over before the second compiler pays off. ./dev simulate turns it on again. -->
         <test.jit>-XX:TieredStopAtLevel=1</test.jit>
-        <!-- The number of JVMs that share the tests of a large module. -->
+        <!-- The number of JVMs that share the tests of the starter. -->
         <test.forks>2</test.forks>
         <!-- Options from other plugins. The profile "coverage" puts its agent here. -->
         <argLine/>

@@ -84,7 +84,7 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <forkCount>${test.forks}</forkCount>
+                    <forkCount>3</forkCount>
                 </configuration>
             </plugin>
             <plugin>
