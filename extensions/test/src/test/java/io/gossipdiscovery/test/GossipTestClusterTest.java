@@ -17,6 +17,7 @@ import io.gossipdiscovery.test.internal.MemoryNetwork;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -110,6 +111,7 @@ class GossipTestClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void bothSidesOfACutGoOnAndMeetAgain() {
         cluster.partition(0, 1);
         cluster.awaitConverged();

@@ -23,6 +23,7 @@ import io.gossipdiscovery.model.MemberStatus;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -165,6 +166,7 @@ class OutsiderTest {
 
     @ParameterizedTest
     @MethodSource("attacks")
+    @Tag("slow")
     void withoutAKeyItWorks(Attack attack) {
         try (TappedCluster plain = cluster(PLAIN)) {
             Outsider outsider = new Outsider(plain);

@@ -7,6 +7,7 @@ import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
@@ -22,6 +23,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** An application that uses only some instances of a service. */
+@Tag("slow")
+@Tag("boot3")
 class InstanceFilterTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -80,6 +80,8 @@ class ThreeApplicationsTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("boot3")
     void aRestartedContextIsANewGeneration() {
         try (Applications applications = new Applications()) {
             ConfigurableApplicationContext first = applications.start("again");

@@ -8,6 +8,8 @@ import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 
+import org.junit.jupiter.api.Tag;
+
 import java.time.Duration;
 
 /** A machine goes down. Nothing answers at its address. */
@@ -39,6 +41,7 @@ class CrashTest {
     }
 
     @RandomSeeds(3)
+    @Tag("slow")
     void halfOfTheNodesCanCrashAtOnce(long seed) {
         SimCluster cluster = Scenario.formed(100, seed, "half crashes");
         for (int i = 1; i < 100; i += 2) {

@@ -12,6 +12,7 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.sim.SimCluster;
 
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** What the SWIM paper says about large clusters and averages. The seeds are fixed. */
+@Tag("slow")
 class PaperFiguresTest {
     private static final NodeConfig LAN = NodeConfig.lan();
 

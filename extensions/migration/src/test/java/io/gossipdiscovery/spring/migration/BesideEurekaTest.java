@@ -9,6 +9,7 @@ import io.gossipdiscovery.spring.registration.GossipRegistration;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -35,6 +36,8 @@ import java.time.Duration;
 import java.util.UUID;
 
 /** An application that uses Eureka and gossip at the same time. Eureka's server is down. */
+@Tag("slow")
+@Tag("boot3")
 class BesideEurekaTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

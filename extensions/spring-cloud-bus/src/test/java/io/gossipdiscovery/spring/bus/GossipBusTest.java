@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.spring.node.GossipNode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -31,6 +32,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
+@Tag("boot3")
 class GossipBusTest {
     private static final String SET_URL =
             event(

@@ -6,6 +6,7 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
@@ -19,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Tests without {@link GossipTest} meet nobody, however they make their context. */
+@Tag("slow")
+@Tag("boot3")
 class IsolatedTest {
     private final List<TestContext> opened = new ArrayList<>();
 

@@ -17,6 +17,7 @@ import io.gossipdiscovery.spring.internal.node.NodeStarter;
 import io.gossipdiscovery.spring.node.GossipNode;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.health.contributor.Status;
 
@@ -25,6 +26,8 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 
+@Tag("slow")
+@Tag("boot3")
 class FailedNodeTest {
     private final Applications applications = new Applications();
 

@@ -10,6 +10,7 @@ import io.gossipdiscovery.internal.balancer.Target;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.http.HttpMethod;
 
 import reactor.core.publisher.Mono;
 
@@ -40,6 +41,14 @@ class ClientRetryTest {
     void thereIsNoThirdAttempt(boolean reactive) {
         assertThatThrownBy(() -> send(reactive, 3, true)).hasRootCauseMessage("attempt 2");
         assertThat(attempts).isEqualTo(2);
+    }
+
+    @Test
+    void onlyMethodsThatChangeNothingAreSafe() {
+        assertThat(HttpMethod.values())
+                .extracting(HttpMethod::name)
+                .filteredOn(ClientRetry::isSafe)
+                .containsExactlyInAnyOrder("GET", "HEAD", "OPTIONS");
     }
 
     /** A gateway filter may call another service with a client that also resends. */

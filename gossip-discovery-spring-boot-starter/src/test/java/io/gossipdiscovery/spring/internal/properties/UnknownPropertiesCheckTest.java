@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.autoconfigure.GossipPropertiesCheckAutoConfiguration;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,8 @@ import java.util.Map;
 
 /** What an application is told about its properties when it starts. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
+@Tag("boot3")
 class UnknownPropertiesCheckTest {
 
     private static final String KEY = "A".repeat(43) + "=";

@@ -6,6 +6,7 @@ import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.spring.Applications;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,8 @@ import java.util.stream.Stream;
 
 /** Log lines about registration. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
+@Tag("boot3")
 class WhatIsLoggedTest {
     private final Applications applications = new Applications();
 
