@@ -1,8 +1,10 @@
 package io.gossipdiscovery.integration;
 
 import static io.gossipdiscovery.integration.Callers.SERVICE;
+import static io.gossipdiscovery.integration.Http.LIMIT;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.gossipdiscovery.GossipDiscovery;
@@ -93,7 +95,7 @@ class RetryRoutingTest {
                         ROUND_ROBIN,
                         "spring.cloud.loadbalancer.retry.enabled=false",
                         "gossip.discovery.load-balancer.retry",
-                        "logging.level.io.gossipdiscovery.spring.internal.loadbalancer.RetrySwitch=info");
+                        "logging.level.io.gossipdiscovery.spring.internal.loadbalancer=info");
         faulty = Backend.plain();
         faulty.hangUpAfter("");
         sibling = Backend.plain();
@@ -161,6 +163,16 @@ class RetryRoutingTest {
                     .flatMap(it -> it.arrivals)
                     .isEmpty();
         }
+    }
+
+    @Test
+    void theLogSaysThatAnOwnBalancerPreventsTheRetry(CapturedOutput log) {
+        setUp(usual, Rule.OWN_BALANCER, faulty(Failure.BROKEN));
+
+        callFaulty(usual.byName.get("RestTemplate"), "GET");
+
+        await().atMost(LIMIT)
+                .until(() -> log.getOut().contains("The built-in retry is off for " + SERVICE));
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.transport.encryption.LaneMark;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
@@ -302,9 +303,14 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         if (bean != null && bean.getClass() == LoadBalancerPostProcessor.Replacement.class) {
             return Chooser.GOSSIP;
         }
-        return bean != null && RetryRouting.isSpringsBalancer(bean)
-                ? Chooser.SPRING
-                : Chooser.APPLICATION;
+        if (bean != null && RetryRouting.isSpringsBalancer(bean)) {
+            return Chooser.SPRING;
+        }
+        BackgroundLog.getLogger(CallReporter.class)
+                .info(
+                        "The built-in retry is off for {}, because it cannot know which instances the application's own load balancer allows. It works with a ServiceInstanceListSupplier behind the default load balancer",
+                        service.service());
+        return Chooser.APPLICATION;
     }
 
     /** Passes on what the {@link Balancer} has to report. */
