@@ -18,8 +18,7 @@ import java.util.stream.Collectors;
  */
 @Tag("slow")
 class GeneratedScenariosTest {
-    private static final int COMBINATIONS =
-            Integer.getInteger("sim.combinations", SeedCount.of(300));
+    private static final int COMBINATIONS = Integer.getInteger("sim.combinations", 300);
     private static final int WEIGHTED = Integer.getInteger("sim.weighted", SeedCount.of(150));
     private static final int HISTORIES = Integer.getInteger("sim.histories", SeedCount.of(100));
 
@@ -58,7 +57,7 @@ class GeneratedScenariosTest {
     void aConditionOfAllInstancesDoesNotMakeTheBalancerUnsafe() {
         Results<Scenario> results =
                 Results.of(
-                        Results.seeds().limit(COMBINATIONS),
+                        Results.seeds().limit(SeedCount.of(COMBINATIONS)),
                         ScenarioGenerator::combination,
                         ScenarioRun::compare);
 
@@ -67,10 +66,13 @@ class GeneratedScenariosTest {
         assertThat(results.describe(it -> it.excess() > 20)).isEmpty();
     }
 
+    /**
+     * Runs all its seeds in every build, because each of the five conditions needs enough cases.
+     */
     @Test
     void withAmpleRoomTheBalancerKeepsItsGainUnderEachCondition() {
         Map<String, Double> ratios =
-                Results.seeds()
+                Results.allSeeds()
                         .limit(COMBINATIONS)
                         .mapToObj(ScenarioGenerator::combinationWithAmpleRoom)
                         .collect(

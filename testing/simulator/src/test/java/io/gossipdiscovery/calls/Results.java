@@ -26,11 +26,17 @@ record Results<S>(Map<S, Comparison> byScenario) {
     private static final double NOTABLE_EXCESS = 5;
 
     /** Returns the selected seeds. The caller was not tuned on the default ones. */
-    static LongStream seeds() {
-        String[] limits =
-                System.getProperty(SEEDS, "5001-" + (5000 + SeedCount.of(1000))).split("-");
+    static LongStream allSeeds() {
+        String[] limits = System.getProperty(SEEDS, "5001-6000").split("-");
         return LongStream.rangeClosed(
                 Long.parseLong(limits[0]), Long.parseLong(limits[limits.length - 1]));
+    }
+
+    /** Returns this build's part of the default seeds, or all that the property selects. */
+    static LongStream seeds() {
+        return System.getProperty(SEEDS) == null
+                ? allSeeds().limit(SeedCount.of(1000))
+                : allSeeds();
     }
 
     static <S> Results<S> of(
