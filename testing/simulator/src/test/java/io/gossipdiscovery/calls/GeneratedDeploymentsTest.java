@@ -8,6 +8,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.util.function.LongPredicate;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -58,9 +59,17 @@ class GeneratedDeploymentsTest {
      */
     @Test
     void ifAllSitesFailAlikeMostCallsStayWhereTheyWere() {
+        // Few deployments are of this kind, so the average needs those of all seeds.
+        LongPredicate isAlike =
+                seed -> {
+                    Deployment it = DeploymentGenerator.generate(seed);
+                    return it.failsAlikeEverywhere() && it.clients().rule() != Rule.SUBSET;
+                };
         Results<Deployment> alike =
-                results.where(Deployment::failsAlikeEverywhere)
-                        .where(it -> it.clients().rule() != Rule.SUBSET);
+                Results.of(
+                        Results.allSeeds().filter(isAlike),
+                        DeploymentGenerator::generate,
+                        it -> DeploymentRun.compare(it, 0));
         ToDoubleFunction<Comparison> moved =
                 it -> Math.abs(it.ours().crossSitePercent() - it.control().crossSitePercent());
 
