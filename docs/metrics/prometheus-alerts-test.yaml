@@ -258,14 +258,14 @@ tests:
         exp_samples:
           - { labels: '{alertname="GossipSomeCallsFail"}', value: 20 }
 
-  - name: usual errors, declined calls, a burst, a restart and a few rare calls cause no alert
+  - name: usual errors, client errors, a burst, a restart and a few rare calls cause no alert
     interval: 1m
     input_series:
       - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="success", instance="a"}
         values: 0+98x30 0+98x29
       - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", outcome="error", instance="a"}
         values: 0+2x30 0+2x29
-      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="search", outcome="declined", instance="a"}
+      - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="search", outcome="client_error", instance="a"}
         values: 0+100x60
       - series: gossip_calls_total{gossip_cluster="shop", gossip_application="cart", gossip_service="search", outcome="error", instance="a"}
         values: 0x60

@@ -24,7 +24,7 @@
             **/Applications.java,**/Backend.java,**/BootLine.java,**/CallerApplications.java,**/Callers.java,**/Certificate.java,**/Http.java,
             **/RestartingApplication.java,**/ShopApplication.java,**/ImpostorTest.java,**/OutlierInstanceTest.java,**/OwnRulesTest.java,
             **/AdminServerTest.java,**/SitesBesideRegistryTest.java,**/Sites.java,**/GatewaySignalsTest.java,**/IngressLoopTest.java,**/ChecklistTest.java,
-            **/TimeoutRetryTest.java,**/LostInstanceTest.java,**/StoreProcess.java,
+            **/ServedRequestsTest.java,**/TimeoutRetryTest.java,**/LostInstanceTest.java,**/StoreProcess.java,
             **/GuidePropertiesTest.java,**/LanesTest.java,**/LaneBreakersTest.java,**/LaneApplications.java,**/PriceChanged.java,test/resources/**</boot3.included>
     </properties>
 

@@ -17,8 +17,7 @@ import java.util.regex.Matcher;
  *
  * @param subject the name of the service, application, instance, zone or site that the summary is
  *     about. For a problem of a node, it is the address of that node
- * @param affectsCalls whether calls are seriously affected now. For a problem about a share of
- *     calls, this means that most calls fail. In a node's {@linkplain Diagnostics#problems own
+ * @param severity how urgent the problem is. In a node's {@linkplain Diagnostics#problems own
  *     list}, only the calls of its application count
  * @param summary one English sentence, such as "24 % of the calls to stock fail."
  * @param detail the evidence, the effect or what to do, in English sentences
@@ -26,21 +25,37 @@ import java.util.regex.Matcher;
  * @param before the earlier value of the figure in the summary, such as "0 %", or empty if it is
  *     unknown
  * @param services the services whose instances or incoming calls the problem is about
- * @param affected the applications whose calls fail, are declined or are slow, the direct callers
- *     first. It is empty in a node's own list
+ * @param affected the applications whose calls fail, get client errors or are slow, the direct
+ *     callers first. It is empty in a node's own list
  * @since 0.1.0
  */
 @UnstableApi
 public record Problem(
         ProblemKind kind,
         String subject,
-        boolean affectsCalls,
+        Severity severity,
         String summary,
         String detail,
         @Nullable Instant since,
         String before,
         List<String> services,
         List<String> affected) {
+
+    /** How urgent a problem is. The names are those that alert rules commonly use. */
+    public enum Severity {
+        /** Something is wrong, but most calls work. The cluster page shows it in amber. */
+        WARNING,
+        /** Most calls to some service fail, or are likely to. The cluster page shows it in red. */
+        CRITICAL;
+
+        /**
+         * Returns {@code CRITICAL} if calls are seriously affected now, and otherwise {@code
+         * WARNING}.
+         */
+        public static Severity of(boolean affectsCalls) {
+            return affectsCalls ? CRITICAL : WARNING;
+        }
+    }
 
     /** Makes unmodifiable copies of the lists. */
     public Problem {
@@ -51,19 +66,33 @@ public record Problem(
     /** Creates a problem without a time, services or affected applications. */
     public Problem(
             ProblemKind kind, String subject, boolean affectsCalls, String summary, String detail) {
-        this(kind, subject, affectsCalls, summary, detail, null, "", List.of(), List.of());
+        this(
+                kind,
+                subject,
+                Severity.of(affectsCalls),
+                summary,
+                detail,
+                null,
+                "",
+                List.of(),
+                List.of());
+    }
+
+    /** Returns whether the problem is {@linkplain Severity#CRITICAL critical}. */
+    public boolean affectsCalls() {
+        return severity == Severity.CRITICAL;
     }
 
     /** Returns a copy that is about these services, and that began at this time if it is known. */
     public Problem about(List<String> services, @Nullable Instant since) {
         return new Problem(
-                kind, subject, affectsCalls, summary, detail, since, before, services, affected);
+                kind, subject, severity, summary, detail, since, before, services, affected);
     }
 
     /** Returns a copy with another detail. */
     public Problem withDetail(String detail) {
         return new Problem(
-                kind, subject, affectsCalls, summary, detail, since, before, services, affected);
+                kind, subject, severity, summary, detail, since, before, services, affected);
     }
 
     /** Returns the summary, the time, the earlier value and the detail as one line. */

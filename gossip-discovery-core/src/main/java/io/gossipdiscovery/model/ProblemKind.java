@@ -19,8 +19,16 @@ public enum ProblemKind {
     /** At least 5 % of the calls to a service fail, beyond chance. */
     CALLS_FAIL,
 
-    /** A service declines far more calls than before, with a status such as 401, 404 or 429. */
-    CALLS_DECLINED,
+    /** One version or instance of a service has a clearly higher error rate than the others. */
+    INSTANCES_FAIL,
+
+    /** A service answers far more calls than before with a client error, such as 401 or 429. */
+    CLIENT_ERRORS,
+
+    /**
+     * A service answers far more calls than before with a redirect, such as one to a login page.
+     */
+    REDIRECTS,
 
     /** Calls to a service take far longer than before. */
     CALLS_SLOW,
@@ -95,20 +103,27 @@ public enum ProblemKind {
      */
     public boolean isMonitored() {
         return switch (this) {
-            case CALLS_FAIL, CALLS_DECLINED, CALLS_SLOW, FALLBACK, LAST_RESORT, SITE_IMPAIRED ->
+            case CALLS_FAIL,
+                    CLIENT_ERRORS,
+                    REDIRECTS,
+                    CALLS_SLOW,
+                    FALLBACK,
+                    LAST_RESORT,
+                    SITE_IMPAIRED ->
                     true;
             default -> isAnnounced();
         };
     }
 
     /**
-     * Returns whether problems of this kind state a share of calls that fail, are declined or are
-     * slow.
+     * Returns whether problems of this kind state an error rate, or a share of calls that are
+     * otherwise bad.
      */
     public boolean isAboutCalls() {
-        return this == CALLER_FAILS
-                || this == CALLS_FAIL
-                || this == CALLS_DECLINED
-                || this == CALLS_SLOW;
+        return switch (this) {
+            case CALLER_FAILS, CALLS_FAIL, INSTANCES_FAIL, CLIENT_ERRORS, REDIRECTS, CALLS_SLOW ->
+                    true;
+            default -> false;
+        };
     }
 }

@@ -12,7 +12,7 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.grpc.internal.SteadyPolicyProvider;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.report.CallGraph;
+import io.gossipdiscovery.internal.report.metrics.CallGraph;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -398,7 +398,7 @@ class GossipChannelsTest {
                                     .allMatch(it -> it.lastMinute().calls() > 0)
                                     .allMatch(
                                             it ->
-                                                    it.lastMinute().failures()
+                                                    it.lastMinute().errors()
                                                             == it.lastMinute().calls())
                                     .map(CallGraph.Edge::service)
                                     .containsExactlyInAnyOrder("orders", "vets");

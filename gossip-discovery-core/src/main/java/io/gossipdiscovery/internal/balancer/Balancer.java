@@ -178,8 +178,8 @@ public final class Balancer<T> {
         boolean isCancelled =
                 outcome == Outcome.ABANDONED && !call.record.group.isHanging(duration);
         window.stopTiming(call.startSecond, isCancelled ? 0 : duration);
-        if (outcome == Outcome.SUCCESS || outcome == Outcome.DECLINED) {
-            window.addAnswer(outcome == Outcome.DECLINED, nowNanos);
+        if (outcome == Outcome.SUCCESS || outcome.isUnserved()) {
+            window.add(outcome, nowNanos);
         } else if (failure != null && failure != ConnectionFailure.BROKEN) {
             window.addError(Symptom.NO_CONNECTION, nowNanos);
         } else if (!isCancelled) {

@@ -1,7 +1,10 @@
 package io.gossipdiscovery.internal.balancer;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 
 /**
  * The calls of the last 15 minutes in time buckets. Times are ages in seconds, because the clocks
@@ -22,6 +25,8 @@ public record CallSeries(List<Bucket> buckets, long lastErrors) {
     /** No bucket spans this age, so that the figures of the last minute are exact. */
     public static final int MINUTE = 60;
 
+    public static final CallSeries EMPTY = new CallSeries(List.of(), 0);
+
     /** The calls from an age, inclusive, to a greater one, exclusive. */
     public record Bucket(int fromAge, int toAge, CallCounts counts) {}
 
@@ -38,40 +43,55 @@ public record CallSeries(List<Bucket> buckets, long lastErrors) {
 
     /** Adds up series that have the same phase. */
     public static CallSeries sum(List<CallSeries> all) {
-        TreeMap<Integer, Bucket> byAge = new TreeMap<>();
-        all.stream()
-                .flatMap(it -> it.buckets.stream())
-                .forEach(
-                        it ->
-                                byAge.merge(
-                                        it.fromAge,
-                                        it,
-                                        (a, b) ->
-                                                new Bucket(
-                                                        a.fromAge,
-                                                        a.toAge,
-                                                        a.counts.plus(b.counts))));
+        return sum(all, it -> it, any -> 1);
+    }
+
+    /** Adds up series that have the same phase, and multiplies the buckets of each by a weight. */
+    public static <T> CallSeries sum(
+            List<T> all, Function<T, CallSeries> seriesOf, ToDoubleFunction<T> weightOf) {
+        if (all.size() == 1 && weightOf.applyAsDouble(all.get(0)) == 1) {
+            return seriesOf.apply(all.get(0));
+        }
+        double[][] sums = new double[SECONDS][];
+        List<Bucket> buckets = new ArrayList<>();
+        for (T part : all) {
+            double weight = weightOf.applyAsDouble(part);
+            for (Bucket it : seriesOf.apply(part).buckets) {
+                if (sums[it.fromAge] == null) {
+                    sums[it.fromAge] = new double[CallCounts.SIZE];
+                    buckets.add(new Bucket(it.fromAge, it.toAge, new CallCounts(sums[it.fromAge])));
+                }
+                it.counts.addTo(sums[it.fromAge], weight);
+            }
+        }
+        buckets.sort(Comparator.comparingInt(Bucket::fromAge));
         // The last errors of a caller that has stopped earlier are not in the newest bucket.
         long lastErrors =
                 all.stream()
+                        .map(seriesOf)
                         .filter(
                                 it ->
                                         !it.buckets.isEmpty()
-                                                && it.buckets.get(0).fromAge == byAge.firstKey())
+                                                && it.idleSeconds() == buckets.get(0).fromAge)
                         .mapToLong(CallSeries::lastErrors)
                         .sum();
-        return new CallSeries(List.copyOf(byAge.values()), lastErrors);
+        return new CallSeries(buckets, lastErrors);
     }
 
     /** Adds up the buckets that begin at {@code fromAge} or later, and before {@code toAge}. */
     public CallCounts between(int fromAge, int toAge) {
-        CallCounts sum = CallCounts.NONE;
+        double[] sum = new double[CallCounts.SIZE];
         for (Bucket it : buckets) {
             if (it.fromAge >= fromAge && it.fromAge < toAge) {
-                sum = sum.plus(it.counts);
+                it.counts.addTo(sum, 1);
             }
         }
-        return sum;
+        return new CallCounts(sum);
+    }
+
+    /** Returns the age of the newest bucket, or the length of the series if it has none. */
+    public int idleSeconds() {
+        return buckets.isEmpty() ? SECONDS : buckets.get(0).fromAge;
     }
 
     /** Returns the number of calls that have been waiting for more than a second or two. */

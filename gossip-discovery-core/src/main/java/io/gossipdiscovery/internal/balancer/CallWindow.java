@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.balancer;
 
+import io.gossipdiscovery.internal.balancer.CallCounts.Counter;
 import io.gossipdiscovery.internal.balancer.CallSeries.Bucket;
 
 import org.jspecify.annotations.Nullable;
@@ -13,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Counts the calls to one service for 15 minutes, and does not judge them. It counts by the second,
- * so that whoever asks can choose where the buckets begin, and can add up those of many callers
- * exactly. Thread-safe.
+ * Counts the calls to one service, or the requests that this process serves, for 15 minutes, and
+ * does not judge them. It counts by the second, so that whoever asks can choose where the buckets
+ * begin, and can add up those of many callers exactly. Thread-safe.
  */
 public final class CallWindow {
 
@@ -33,17 +34,9 @@ public final class CallWindow {
     private volatile Consumer<Outcome> counter = any -> {};
 
     /** The {@link CallCounts} of one second. */
-    static final class Second {
+    public static final class Second {
         private final long startNanos;
-        private int calls;
-        private int errors;
-        private int declined;
-        private int timed;
-        private int waiting;
-        private long micros;
-        private int over1s;
-        private int over4s;
-        private int over16s;
+        private final int[] values = new int[CallCounts.SIZE];
 
         private Second(long startNanos) {
             this.startNanos = startNanos;
@@ -53,64 +46,70 @@ public final class CallWindow {
             return Math.max(0, nowNanos - startNanos) / SECOND_NANOS;
         }
 
-        private CallCounts counts(long age) {
-            return new CallCounts(
-                    calls,
-                    errors,
-                    declined,
-                    timed + waiting,
-                    waiting,
-                    micros,
-                    over1s + (age > 1 ? waiting : 0),
-                    over4s + (age > 4 ? waiting : 0),
-                    over16s + (age > 16 ? waiting : 0));
+        private void add(Counter counter, int count) {
+            values[counter.ordinal()] += count;
+        }
+
+        private void addTo(int[] sum, long age) {
+            for (int i = 0; i < CallCounts.SIZE; i++) {
+                sum[i] += values[i];
+            }
+            int waiting = values[Counter.WAITING.ordinal()];
+            // A waiting call may have started at the very end of this second.
+            if (waiting > 0 && age > 1) {
+                sum[CallCounts.FIRST_BIN + CallCounts.binOf((age - 1) * SECOND_NANOS + 1)] +=
+                        waiting;
+            }
         }
     }
 
     /** Counts a call as waiting, until the result is passed to {@link #stopTiming}. */
-    synchronized Second startTiming(long nowNanos) {
+    public synchronized Second startTiming(long nowNanos) {
         Second start = current(nowNanos);
-        start.waiting++;
+        start.add(Counter.WAITING, 1);
         return start;
     }
 
     /**
-     * Counts the duration of a call.
+     * Counts the latency of a call.
      *
      * @param durationNanos zero if the call has none, because it was a stream or was cancelled
      *     early
      */
-    synchronized void stopTiming(Second start, long durationNanos) {
-        start.waiting--;
+    public synchronized void stopTiming(Second start, long durationNanos) {
+        start.add(Counter.WAITING, -1);
         if (durationNanos > 0) {
-            start.timed++;
-            start.micros += TimeUnit.NANOSECONDS.toMicros(durationNanos);
-            start.over1s += durationNanos > SECOND_NANOS ? 1 : 0;
-            start.over4s += durationNanos > 4 * SECOND_NANOS ? 1 : 0;
-            start.over16s += durationNanos > 16 * SECOND_NANOS ? 1 : 0;
+            start.values[CallCounts.FIRST_BIN + CallCounts.binOf(durationNanos)]++;
         }
     }
 
-    synchronized void addAnswer(boolean isDeclined, long nowNanos) {
-        Second end = current(nowNanos);
-        end.calls++;
-        lastErrors = 0;
-        end.declined += isDeclined ? 1 : 0;
-        counter.accept(isDeclined ? Outcome.DECLINED : Outcome.SUCCESS);
+    /** Counts a request that this process has answered with an HTTP status. */
+    public synchronized void addServed(int status, long nowNanos) {
+        add(Outcome.ofHttpStatus(status), nowNanos);
+        seconds.getFirst().add(Counter.NOT_FOUND, status == 404 ? 1 : 0);
     }
 
     synchronized void addError(Symptom symptom, long nowNanos) {
-        Second end = current(nowNanos);
-        end.calls++;
-        end.errors++;
-        lastErrors++;
         latestError = symptom;
-        counter.accept(Outcome.ERROR);
+        add(Outcome.ERROR, nowNanos);
+    }
+
+    synchronized void add(Outcome outcome, long nowNanos) {
+        Second end = current(nowNanos);
+        end.add(Counter.CALLS, 1);
+        switch (outcome) {
+            case ERROR -> end.add(Counter.ERRORS, 1);
+            case CLIENT_ERROR -> end.add(Counter.CLIENT_ERRORS, 1);
+            case REDIRECT -> end.add(Counter.REDIRECTS, 1);
+            default -> {}
+        }
+        lastErrors = outcome == Outcome.ERROR ? lastErrors + 1 : 0;
+        counter.accept(outcome);
     }
 
     /**
-     * Also passes each further call to a counter, as {@code SUCCESS}, {@code DECLINED} or {@code
-     * ERROR}. The counter must not block.
+     * Also passes each further call to a counter, as {@code SUCCESS}, {@code REDIRECT}, {@code
+     * CLIENT_ERROR} or {@code ERROR}. The counter must not block.
      */
     public void setCounter(Consumer<Outcome> counter) {
         this.counter = counter;
@@ -139,13 +138,14 @@ public final class CallWindow {
         int from = 0;
         for (int to = 1; to <= CallSeries.SECONDS && next != null; to++) {
             if (CallSeries.isBoundary(to, phase)) {
-                CallCounts sum = CallCounts.NONE;
+                int[] sum = new int[CallCounts.SIZE];
                 while (next != null && next.age(nowNanos) < to) {
-                    sum = sum.plus(next.counts(next.age(nowNanos)));
+                    next.addTo(sum, next.age(nowNanos));
                     next = older.hasNext() ? older.next() : null;
                 }
-                if (sum.calls() + sum.timed() > 0) {
-                    buckets.add(new Bucket(from, to, sum));
+                CallCounts counts = CallCounts.of(sum);
+                if (counts.calls() + counts.waiting() + counts.timed() > 0) {
+                    buckets.add(new Bucket(from, to, counts));
                 }
                 from = to;
             }

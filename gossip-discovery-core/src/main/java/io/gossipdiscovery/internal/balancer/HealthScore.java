@@ -23,10 +23,10 @@ final class HealthScore {
 
     /**
      * Prevents a failover to instances that answer calls without serving them, for example with
-     * HTTP 404. The fraction of such calls is the decline rate. The rate of the failover instances
+     * HTTP 404. The fraction of such calls is the unserved rate. The rate of the failover instances
      * may exceed that of the original instances by at most this amount.
      */
-    static final double MAX_EXTRA_DECLINE_RATE = 0.5;
+    static final double MAX_EXTRA_UNSERVED_RATE = 0.5;
 
     /** The health score with which a recovered instance starts, before it ramps up to 1. */
     private static final double FIRST_VALUE = 0.05;
@@ -53,10 +53,10 @@ final class HealthScore {
     private double failureRate;
 
     /**
-     * The fraction of the instance's non-error responses that declined the request, such as HTTP
-     * 404.
+     * The fraction of the instance's non-error responses that did not serve the request, such as
+     * HTTP 404.
      */
-    private double declineRate;
+    private double unservedRate;
 
     private boolean isFailing;
     private long rampStartNanos;
@@ -72,20 +72,20 @@ final class HealthScore {
         return elapsed >= rampNanos ? 1 : Math.max(FIRST_VALUE, (double) elapsed / rampNanos);
     }
 
-    double declineRate() {
-        return declineRate;
+    double unservedRate() {
+        return unservedRate;
     }
 
     /**
-     * Returns whether the instance has recently failed or declined so many calls that it needs
+     * Returns whether the instance has recently failed or not served so many calls that it needs
      * trial calls to show that it has recovered.
      */
     boolean needsTrial() {
-        return failureRate >= RECOVERED_RATE || declineRate > MAX_EXTRA_DECLINE_RATE;
+        return failureRate >= RECOVERED_RATE || unservedRate > MAX_EXTRA_UNSERVED_RATE;
     }
 
-    void addAnswer(boolean isDeclined) {
-        declineRate += ((isDeclined ? 1 : 0) - declineRate) / WINDOW;
+    void addAnswer(boolean isUnserved) {
+        unservedRate += ((isUnserved ? 1 : 0) - unservedRate) / WINDOW;
     }
 
     double failureRate() {

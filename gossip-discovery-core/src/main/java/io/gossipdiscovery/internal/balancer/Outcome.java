@@ -4,12 +4,14 @@ package io.gossipdiscovery.internal.balancer;
 public enum Outcome {
     /** The instance has done the work, as with HTTP status 2xx. */
     SUCCESS,
+    /** The instance has answered with a status such as 302. It is balanced like a client error. */
+    REDIRECT,
     /**
-     * The instance has answered without doing the work, as with HTTP status 302, 404 or 429. An
-     * instance is penalized only if it declines more often than the service's other instances. This
-     * outcome never causes a failover.
+     * The instance has answered with a status such as 404 or 429. An instance is penalized only if
+     * it does so more often than the service's other instances. This outcome never causes a
+     * failover.
      */
-    DECLINED,
+    CLIENT_ERROR,
     /** The instance has answered with an error such as HTTP status 500, or the call broke off. */
     ERROR,
     /** The caller has stopped waiting, because of a timeout. */
@@ -31,8 +33,10 @@ public enum Outcome {
         if (status >= 500) {
             return ERROR;
         }
-
-        return status < 300 || status == 304 ? SUCCESS : DECLINED;
+        if (status >= 400) {
+            return CLIENT_ERROR;
+        }
+        return status < 300 || status == 304 ? SUCCESS : REDIRECT;
     }
 
     /**
@@ -45,5 +49,10 @@ public enum Outcome {
 
     public boolean isUnanswered() {
         return this == TIMEOUT || this == CANCELLED || this == ABANDONED;
+    }
+
+    /** Returns whether the instance has answered without an error, but has not done the work. */
+    boolean isUnserved() {
+        return this == REDIRECT || this == CLIENT_ERROR;
     }
 }

@@ -127,14 +127,14 @@ public final class PriorityLevel<T> {
     }
 
     /**
-     * Returns whether these instances decline a far larger share of their requests than the
+     * Returns whether these instances leave a far larger share of their requests unserved than the
      * instances of {@code other}. If so, they cannot take over the calls of {@code other}. A
-     * request is declined if it is answered but not served, as when a proxy without a matching
-     * route returns 404.
+     * request is unserved if it gets a 4xx or a redirect, as when a proxy without a matching route
+     * returns 404.
      */
-    boolean declinesMoreThan(PriorityLevel<?> other) {
-        return average(HealthScore::declineRate)
-                > other.average(HealthScore::declineRate) + HealthScore.MAX_EXTRA_DECLINE_RATE;
+    boolean servesLessThan(PriorityLevel<?> other) {
+        return average(HealthScore::unservedRate)
+                > other.average(HealthScore::unservedRate) + HealthScore.MAX_EXTRA_UNSERVED_RATE;
     }
 
     private double average(ToDoubleFunction<HealthScore> rate) {

@@ -82,7 +82,7 @@ final class RecoveryTrials {
             if (hasCalls) {
                 healthy += level.health(nowNanos);
             } else if (level.failureRate() >= HealthScore.RECOVERED_RATE
-                    || level.declinesMoreThan(levels.get(0))) {
+                    || level.servesLessThan(levels.get(0))) {
                 failing.addAll(level.members);
             }
         }

@@ -71,12 +71,12 @@ final class TrackedInstance {
 
     /**
      * This field and the next two have one bit for each recent call, with the latest call in the
-     * lowest bit. They mark the calls that were unsuccessful, declined (for example with status
+     * lowest bit. They mark the calls that were unsuccessful, unserved (for example with status
      * 404) and slow, respectively.
      */
     private int failedBits;
 
-    private int declinedBits;
+    private int unservedBits;
 
     private int slowBits;
 
@@ -113,7 +113,7 @@ final class TrackedInstance {
         }
         int mask = (1 << SHOWN_CALLS) - 1;
         failedBits = (failedBits << 1 | (isSuccess ? 0 : 1)) & mask;
-        declinedBits = (declinedBits << 1 | (outcome == Outcome.DECLINED ? 1 : 0)) & mask;
+        unservedBits = (unservedBits << 1 | (outcome.isUnserved() ? 1 : 0)) & mask;
         slowBits = (slowBits << 1 | (isSlow ? 1 : 0)) & mask;
         shownCalls = Math.min(shownCalls + 1, SHOWN_CALLS);
     }
@@ -143,7 +143,7 @@ final class TrackedInstance {
                 limiter.running(nowNanos),
                 Duration.ofNanos(limiter.averageNanos()),
                 shownCalls,
-                Integer.bitCount(failedBits & ~declinedBits),
+                Integer.bitCount(failedBits & ~unservedBits),
                 outlier(all));
     }
 
@@ -164,7 +164,7 @@ final class TrackedInstance {
      * instances, or it still fails but no other instance does better.
      */
     String whyNoOutlier() {
-        int failures = Integer.bitCount(failedBits & ~declinedBits);
+        int failures = Integer.bitCount(failedBits & ~unservedBits);
         return failures > shownCalls / 2
                 ? "%d of its last %d calls have still failed, but no other instance does better"
                         .formatted(failures, shownCalls)
@@ -181,7 +181,7 @@ final class TrackedInstance {
                             siblings.stream().mapToInt(it -> Integer.bitCount(it.slowBits)).sum(),
                             siblings.stream().mapToInt(it -> it.shownCalls).sum());
         }
-        return "%d of its last %d calls failed or were declined; on the others, %d of %d"
+        return "%d of its last %d calls got an error, a 4xx or a redirect; on the others, %d of %d"
                 .formatted(
                         Integer.bitCount(failedBits),
                         shownCalls,

@@ -74,7 +74,7 @@ final class TrafficSplit {
             if (level.priority() != Priority.LAST_RESORT
                     && level.siteWeight() > drained.siteWeight()
                     && level.failureRate() < HealthScore.RECOVERED_RATE
-                    && !level.declinesMoreThan(drained)) {
+                    && !level.servesLessThan(drained)) {
                 double kept = shares[from] * drained.siteWeight() / SiteLink.FULL_WEIGHT;
                 shares[to] += shares[from] - kept;
                 shares[from] = kept;
@@ -97,7 +97,7 @@ final class TrafficSplit {
             PriorityLevel<?> level = levels.get(to);
             if (level.priority() != Priority.LAST_RESORT
                     && level.failureRate() < alike
-                    && !level.declinesMoreThan(levels.get(from))) {
+                    && !level.servesLessThan(levels.get(from))) {
                 double spare = Math.max(0, level.health(nowNanos) - shares[to]);
                 double kept = Math.max(healthy, shares[from] - spare);
                 shares[to] += shares[from] - kept;
@@ -117,7 +117,7 @@ final class TrafficSplit {
         if (own.health(nowNanos) == 0) {
             for (PriorityLevel<T> level : levels) {
                 boolean isBetter = level.failureRate() < best.failureRate() - CLEAR_DIFFERENCE;
-                best = isBetter && !level.declinesMoreThan(own) ? level : best;
+                best = isBetter && !level.servesLessThan(own) ? level : best;
             }
         }
         return best;

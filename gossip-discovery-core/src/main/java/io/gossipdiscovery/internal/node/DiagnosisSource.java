@@ -1,13 +1,13 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.internal.report.CallGraph.Gap;
-import io.gossipdiscovery.internal.report.CallReport;
-import io.gossipdiscovery.internal.report.CallSurvey;
-import io.gossipdiscovery.internal.report.Diagnoser;
-import io.gossipdiscovery.internal.report.Diagnosis;
-import io.gossipdiscovery.internal.report.OutgoingCalls;
-import io.gossipdiscovery.internal.report.ReadOnlyRequest;
 import io.gossipdiscovery.internal.report.SharedResult;
+import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.diagnosis.CallSurvey;
+import io.gossipdiscovery.internal.report.diagnosis.Diagnoser;
+import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
+import io.gossipdiscovery.internal.report.metrics.CallGraph.Gap;
+import io.gossipdiscovery.internal.report.metrics.CallReport;
+import io.gossipdiscovery.internal.report.metrics.LocalCalls;
 import io.gossipdiscovery.messaging.QueryResponses;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
@@ -29,19 +29,19 @@ final class DiagnosisSource {
     /** The name of the built-in query that every node answers with its {@link CallReport}. */
     static final String QUERY = "gossip-discovery.calls";
 
-    final OutgoingCalls outgoing;
+    final LocalCalls local;
     private final Node node;
     private final SharedResult<Diagnosis> surveyed = new SharedResult<>(this::survey);
 
     DiagnosisSource(Node node) {
         this.node = node;
-        outgoing = new OutgoingCalls(node.view().driver().balancers());
+        local = new LocalCalls(node.view().driver().balancers());
     }
 
     /** Answers {@link #QUERY}, unless it is malformed. */
     byte @Nullable [] answer(byte[] query) {
         return ReadOnlyRequest.decode(query).orElse(null) instanceof ReadOnlyRequest.Calls request
-                ? outgoing.answer(request, System.nanoTime())
+                ? local.answer(request.phase(), System.nanoTime())
                 : null;
     }
 
@@ -71,14 +71,13 @@ final class DiagnosisSource {
     private CompletableFuture<Diagnosis> survey() {
         Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
         CallSurvey survey =
-                new CallSurvey(
-                        node.view().members(), node.view().catalog(), CallSurvey.SAMPLE_SIZE, now);
+                new CallSurvey(node.view().members(), node.view().catalog(), any -> false, now);
         Set<NodeId> asked = survey.toAsk().stream().map(Member::id).collect(Collectors.toSet());
 
         return node.messaging()
                 .query(
                         QUERY,
-                        survey.request().encode(),
+                        new ReadOnlyRequest.Calls(survey.phase()).encode(),
                         it -> asked.contains(it.id()),
                         (member, bytes) -> {},
                         SharedResult.QUERY_TIMEOUT)
@@ -96,7 +95,7 @@ final class DiagnosisSource {
     private static void add(CallSurvey survey, Member member, QueryResponses responses) {
         byte[] bytes = responses.responses().get(member.id());
         if (bytes != null) {
-            survey.request()
+            new ReadOnlyRequest.Calls(survey.phase())
                     .decodeResponse(bytes)
                     .ifPresentOrElse(
                             it -> survey.add(member, it), () -> survey.add(member, Gap.INVALID));

@@ -7,15 +7,16 @@ import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.CallWindow;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.report.Diagnosis;
-import io.gossipdiscovery.internal.report.EncryptionStatus;
-import io.gossipdiscovery.internal.report.Explanation;
-import io.gossipdiscovery.internal.report.HistoryEntry;
-import io.gossipdiscovery.internal.report.MonitoredInstance;
-import io.gossipdiscovery.internal.report.NodeActivity;
-import io.gossipdiscovery.internal.report.SettingsComparison;
 import io.gossipdiscovery.internal.report.SharedResult;
-import io.gossipdiscovery.internal.report.TerminatedInstance;
+import io.gossipdiscovery.internal.report.answers.EncryptionStatus;
+import io.gossipdiscovery.internal.report.answers.MonitoredInstance;
+import io.gossipdiscovery.internal.report.answers.SettingsComparison;
+import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
+import io.gossipdiscovery.internal.report.history.Explanation;
+import io.gossipdiscovery.internal.report.history.HistoryEntry;
+import io.gossipdiscovery.internal.report.history.NodeActivity;
+import io.gossipdiscovery.internal.report.history.TerminatedInstance;
+import io.gossipdiscovery.internal.report.metrics.ServedRequests;
 import io.gossipdiscovery.internal.transport.Counters;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
@@ -67,7 +68,7 @@ public final class NodeDiagnostics implements Diagnostics {
         startChecksSoon();
         return () -> {
             if (node.view().driver().balancers().remove(balancer)) {
-                node.diagnosis().outgoing.keep(balancer, System.nanoTime());
+                node.diagnosis().local.keep(balancer, System.nanoTime());
             }
         };
     }
@@ -83,17 +84,22 @@ public final class NodeDiagnostics implements Diagnostics {
      * problem.
      */
     public void setLaneCalls(Supplier<Map<String, CallWindow>> calls) {
-        node.diagnosis().outgoing.setLanes(calls);
+        node.diagnosis().local.setLanes(calls);
+    }
+
+    /** Returns where the application counts the requests that it serves. */
+    public ServedRequests servedRequests() {
+        return node.diagnosis().local.served();
     }
 
     /** Records whether the fallback address of a called service accepts no connection. */
     public void setFallbackUnreachable(String service, boolean isUnreachable) {
-        node.diagnosis().outgoing.setFallbackUnreachable(service, isUnreachable);
+        node.diagnosis().local.setFallbackUnreachable(service, isUnreachable);
     }
 
     /** Sets the name under which this node's calls are shown if it registers no service. */
     public void setApplication(String name) {
-        node.diagnosis().outgoing.setApplication(name);
+        node.diagnosis().local.setApplication(name);
     }
 
     /**

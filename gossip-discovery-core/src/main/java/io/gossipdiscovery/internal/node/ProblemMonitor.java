@@ -2,7 +2,7 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.common.BackgroundLog;
-import io.gossipdiscovery.internal.report.ProblemTracker;
+import io.gossipdiscovery.internal.report.diagnosis.ProblemTracker;
 import io.gossipdiscovery.internal.report.history.History;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;

@@ -1,12 +1,12 @@
 package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.report.Explanation;
-import io.gossipdiscovery.internal.report.MemberDetails;
-import io.gossipdiscovery.internal.report.NodeReport;
-import io.gossipdiscovery.internal.report.NodeSelections;
-import io.gossipdiscovery.internal.report.ReadOnlyRequest;
-import io.gossipdiscovery.internal.report.SettingsComparison;
+import io.gossipdiscovery.internal.report.answers.MemberDetails;
+import io.gossipdiscovery.internal.report.answers.NodeReport;
+import io.gossipdiscovery.internal.report.answers.NodeSelections;
+import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.answers.SettingsComparison;
+import io.gossipdiscovery.internal.report.history.Explanation;
 import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
 import io.gossipdiscovery.messaging.QueryResponses;
 import io.gossipdiscovery.model.Instance;
@@ -52,7 +52,7 @@ final class ReadOnlyRequestHandler {
                             NodeSelections.of(
                                     node.view().members(), node.view().catalog(), it.service())));
         } else if (request instanceof ReadOnlyRequest.Calls it) {
-            return Optional.of(node.diagnosis().outgoing.answer(it, System.nanoTime()));
+            return Optional.of(node.diagnosis().local.answer(it.phase(), System.nanoTime()));
         } else if (request instanceof ReadOnlyRequest.Diagnose it) {
             return Optional.of(it.encodeResponse(node.diagnosis().poll()));
         }

@@ -20,7 +20,7 @@ public final class Sentences {
     private Sentences() {}
 
     /** Returns a text such as "a, b and c". There must be at least one name. */
-    static String names(Stream<String> names) {
+    public static String names(Stream<String> names) {
         List<String> all = names.distinct().toList();
         List<String> parts = new ArrayList<>(all);
         if (all.size() > MAX_NAMES) {
@@ -43,7 +43,7 @@ public final class Sentences {
     }
 
     /** Turns a clause into a sentence. */
-    static String of(String clause) {
+    public static String of(String clause) {
         return Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".";
     }
 
@@ -54,7 +54,7 @@ public final class Sentences {
     }
 
     /** Groups values by a name, in alphabetical order and regardless of case. */
-    static <T> Map<String, List<T>> byName(Stream<T> values, Function<T, String> name) {
+    public static <T> Map<String, List<T>> byName(Stream<T> values, Function<T, String> name) {
         return values.collect(
                 Collectors.groupingBy(
                         name,

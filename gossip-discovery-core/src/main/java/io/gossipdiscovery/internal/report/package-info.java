@@ -1,5 +1,6 @@
 /**
- * The data behind the cluster page and the command line, and the rules for the list of problems.
+ * What a node reports to people and tools. Each job has a subpackage, and this package has the
+ * helpers that they share.
  */
 @NullMarked
 package io.gossipdiscovery.internal.report;

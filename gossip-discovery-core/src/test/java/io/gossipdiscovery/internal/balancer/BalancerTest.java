@@ -87,9 +87,9 @@ class BalancerTest {
     @CsvSource({
         "200, SUCCESS",
         "304, SUCCESS",
-        "302, DECLINED",
-        "404, DECLINED",
-        "429, DECLINED",
+        "302, CLIENT_ERROR",
+        "404, CLIENT_ERROR",
+        "429, CLIENT_ERROR",
         "502, ERROR",
         "503, ERROR"
     })

@@ -57,7 +57,7 @@ class ConcurrencyLimiterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"DECLINED, 20", "ERROR, 20", "TIMEOUT, 1000", "ABANDONED, 20"})
+    @CsvSource({"CLIENT_ERROR, 20", "ERROR, 20", "TIMEOUT, 1000", "ABANDONED, 20"})
     void failuresThatDoNotPointToTheLoadLeaveTheRoom(Outcome outcome, int millis) {
         assertThat(respond(20, outcome, millis)).containsOnly(true);
     }

@@ -6,7 +6,7 @@ import static io.gossipdiscovery.internal.balancer.BalancerFixture.lastResort;
 import static io.gossipdiscovery.internal.balancer.BalancerFixture.share;
 import static io.gossipdiscovery.internal.balancer.BalancerFixture.standby;
 import static io.gossipdiscovery.internal.balancer.ConnectionFailure.REFUSED;
-import static io.gossipdiscovery.internal.balancer.Outcome.DECLINED;
+import static io.gossipdiscovery.internal.balancer.Outcome.CLIENT_ERROR;
 import static io.gossipdiscovery.internal.balancer.Outcome.ERROR;
 import static io.gossipdiscovery.internal.balancer.Outcome.SUCCESS;
 
@@ -52,7 +52,7 @@ class PriorityChooserTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"DECLINED", "ABANDONED"})
+    @EnumSource(names = {"CLIENT_ERROR", "ABANDONED"})
     void a4xxOrAClientThatHangsUpNeverCausesAFailover(Outcome outcome) {
         stock.answer(outcome, "eu");
 
@@ -101,7 +101,7 @@ class PriorityChooserTest {
         stock.list(healthy("eu"), standby("us"));
         stock.call(100);
         stock.answer(ERROR, "eu");
-        stock.answer(DECLINED, "us");
+        stock.answer(CLIENT_ERROR, "us");
 
         assertThat(share(stock.call(1000), "us")).isLessThan(0.02);
 

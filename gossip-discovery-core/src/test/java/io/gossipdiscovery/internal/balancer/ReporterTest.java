@@ -53,7 +53,7 @@ class ReporterTest {
     @Test
     void instancesOfDifferentApiVersionsAreNotCompared() {
         stock.list(healthy("old").withApiVersion("1"), healthy("new").withApiVersion("2"));
-        stock.answer(Outcome.DECLINED, "old");
+        stock.answer(Outcome.CLIENT_ERROR, "old");
 
         stock.callFor(ofMinutes(3));
 

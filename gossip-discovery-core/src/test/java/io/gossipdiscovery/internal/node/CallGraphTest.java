@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
-import io.gossipdiscovery.internal.report.CallGraph;
-import io.gossipdiscovery.internal.report.CallGraph.Gap;
-import io.gossipdiscovery.internal.report.CallGraph.Missing;
-import io.gossipdiscovery.internal.report.Diagnosis;
-import io.gossipdiscovery.internal.report.HistoryEntry;
+import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
+import io.gossipdiscovery.internal.report.history.HistoryEntry;
+import io.gossipdiscovery.internal.report.metrics.CallGraph;
+import io.gossipdiscovery.internal.report.metrics.CallGraph.Gap;
+import io.gossipdiscovery.internal.report.metrics.CallGraph.Missing;
 import io.gossipdiscovery.internal.transport.Await;
 
 import org.junit.jupiter.api.Tag;

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
-import io.gossipdiscovery.internal.report.Explanation;
+import io.gossipdiscovery.internal.report.history.Explanation;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Address;

@@ -6,8 +6,8 @@ import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.report.SettingsComparison;
-import io.gossipdiscovery.internal.report.SettingsComparison.Difference;
+import io.gossipdiscovery.internal.report.answers.SettingsComparison;
+import io.gossipdiscovery.internal.report.answers.SettingsComparison.Difference;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 
 import org.junit.jupiter.api.Test;

@@ -10,11 +10,11 @@ import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
 import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.report.CallReport;
-import io.gossipdiscovery.internal.report.CallSurvey;
-import io.gossipdiscovery.internal.report.ReadOnlyRequest;
 import io.gossipdiscovery.internal.report.SharedResult;
+import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.diagnosis.CallSurvey;
 import io.gossipdiscovery.internal.report.history.History;
+import io.gossipdiscovery.internal.report.metrics.CallReport;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.MemberMetadata;
@@ -188,7 +188,7 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
                                     new CallSurvey(
                                             state.members(),
                                             state.catalog(),
-                                            CallSurvey.SAMPLE_SIZE,
+                                            any -> false,
                                             Instant.EPOCH);
                             List<NodeId> asked =
                                     survey.toAsk().stream()
@@ -197,7 +197,9 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
                                             .toList();
                             var query =
                                     new Message.Query(
-                                            now, DiagnosisSource.QUERY, survey.request().encode());
+                                            now,
+                                            DiagnosisSource.QUERY,
+                                            new ReadOnlyRequest.Calls(survey.phase()).encode());
                             handle(
                                     () ->
                                             swim.query(

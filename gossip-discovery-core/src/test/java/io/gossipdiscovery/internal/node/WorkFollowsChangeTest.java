@@ -7,8 +7,8 @@ import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Symptom;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.node.MeasuredNode.Cost;
-import io.gossipdiscovery.internal.report.CallReport;
-import io.gossipdiscovery.internal.report.CallSurvey;
+import io.gossipdiscovery.internal.report.metrics.CallReport;
+import io.gossipdiscovery.internal.report.metrics.MemberSample;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,7 +72,12 @@ class WorkFollowsChangeTest {
                         List.of(),
                         false);
         CallReport report =
-                new CallReport("a-typical-name", Collections.nCopies(10, callee), false);
+                new CallReport(
+                        "a-typical-name",
+                        Collections.nCopies(10, callee),
+                        callee.series(),
+                        List.of(),
+                        false);
 
         long start = node.traffic();
         double idlePackets = node.readCalls(0, 60, report).packets();
@@ -83,7 +88,7 @@ class WorkFollowsChangeTest {
         System.out.printf(
                 "Idle: %.1f packets a second. Pages add %.1f queries and %d bytes%n",
                 idlePackets, packets, bytes);
-        assertThat(packets).isBetween(20.0, CallSurvey.SAMPLE_SIZE / 2.0);
+        assertThat(packets).isBetween(20.0, MemberSample.SIZE / 2.0);
         assertThat(bytes).isLessThan(300_000);
     }
 

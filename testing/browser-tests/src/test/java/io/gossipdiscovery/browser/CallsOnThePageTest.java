@@ -41,15 +41,15 @@ class CallsOnThePageTest {
         cluster.keepCallingFrom("orders-1", "stock", ".*");
         cluster.keepCallingFrom("orders-1", "cart", "");
         browser.await("h1.alarm .fact", "100 % of the calls to stock fail");
-        browser.await(".traffic.danger[data-service='stock']", "100 % failed");
-        browser.await(".traffic.danger[data-service='orders']", "100 % failed");
+        browser.await(".traffic.danger[data-service='stock']", "100 % errors");
+        browser.await(".traffic.danger[data-service='orders']", "100 % errors");
         assertThat(browser.text("main")).containsOnlyOnce("calls to stock");
         browser.click("h1 [data-service='stock']");
-        browser.await(".callers .fails", "100 % failed");
+        browser.await(".callers .fails", "100 % errors");
         browser.await(".callees", "No call through the starter since");
         browser.click(".callers [data-service='orders']");
         browser.await(".callers [data-service='shop']", "from 2 instances");
-        browser.await(".callees li:not(.fails)", "none failed");
+        browser.await(".callees li:not(.fails)", "no errors");
         browser.await("aside", "calls to stock fail");
         assertThat(browser.accessibilityProblems()).isEmpty();
         save("desktop", "body", ".last-hour");
@@ -68,24 +68,24 @@ class CallsOnThePageTest {
         List.of("cart", "stock").forEach(it -> cluster.start(it, "1.0.0", 1, 3));
         cluster.awaitCallable(7);
         browser.open(cluster.url("/actuator/gossip"));
-        browser.await("h1", "No calls were measured in the last minute.");
-        browser.await(".traffic", "no calls measured");
-        cluster.keepCallingFrom("stock-1", "cart", 10, Outcome.DECLINED);
+        browser.await("h1", "No requests were measured in the last minute.");
+        browser.await(".traffic", "no requests measured");
+        cluster.keepCallingFrom("stock-1", "cart", 10, Outcome.CLIENT_ERROR);
         cluster.hangInCall("stock-1", "gateway");
         browser.await("h1:not(.amber, .alarm)", "All 3 services are up. None of");
         browser.await(".traffic[data-service='gateway']", "1 waiting");
 
         cluster.keepCallingFrom("cart-1", "stock", 4, Outcome.TIMEOUT);
 
-        browser.await("h1.amber .fact", "% of the calls to stock fail (since");
-        browser.await("h1.amber .fact", "; before: ");
-        browser.await(".traffic.caution:has(.bars .danger[d^='M'])", "25 % failed");
-        browser.await(".traffic:not(.caution):has(.bars .danger[d=''])", "none failed");
+        browser.await("h1.amber .fact", "% of the calls to stock fail.");
+        browser.await("h1.amber .soft", "; before: ");
+        browser.await(".traffic.caution:has(.bars .danger[d^='M'])", "25 % errors");
+        browser.await(".traffic:not(.caution):has(.bars .danger[d=''])", "no errors");
         assertThat(browser.accessibilityProblems()).isEmpty();
         save("partial", "body", "main .note");
 
         browser.click(".traffic[data-service='cart']");
-        browser.await(".charts", "Declined 10 %");
+        browser.await(".charts", "Client errors (4xx) 10 %");
         browser.await(".charts:has(rect:not([width='0']))", "A caller started at");
         cluster.start("cart", "1.1.0", 4, 4);
         cluster.kill("cart-3");
@@ -102,14 +102,14 @@ class CallsOnThePageTest {
         cluster.awaitCallable(2);
         cluster.keepCallingFrom("stock-1", "gateway", 1, Outcome.SUCCESS);
         browser.open(cluster.url("/large"));
-        browser.await("h1", "sampled calls failed");
+        browser.await("h1", "of about");
         browser.await("main .note", "a sample of 2 of 500 members");
         browser.backdateCallers();
-        browser.await(".services .traffic[data-service='service-7']", "none failed");
+        browser.await(".services .traffic[data-service='service-7']", "no errors");
 
         cluster.keepCallingFrom("stock-1", "stock", 4, Outcome.TIMEOUT);
 
-        browser.await("tr:first-child .traffic.caution[data-service='stock']", "25 % failed");
+        browser.await("tr:first-child .traffic.caution[data-service='stock']", "25 % errors");
         save("many", "body", ".services tr:nth-child(12)");
         browser.useDarkPhone();
         save("many-phone", "body", ".services tr:nth-child(4)");
@@ -129,7 +129,7 @@ class CallsOnThePageTest {
 
         browser.await(
                 "aside", "incomplete: stock-1 did not answer and stock-2 sent an invalid answer.");
-        browser.await(".callers [data-service='stock']", "none failed");
+        browser.await(".callers [data-service='stock']", "no errors");
         browser.await(".gaps", "incomplete");
         cluster.leave("stock-3");
         browser.await(".counts", "3 up");

@@ -69,8 +69,8 @@ class ClusterPageTest {
         String list = "#called-less + ul ";
         browser.await(
                 list + "[data-show='stock-3']",
-                "calls failed or were declined; on the others, 0 of");
-        browser.await(".large-tiles [data-show='stock-1']", "0 failed");
+                "calls got an error, a 4xx or a redirect; on the others, 0 of");
+        browser.await(".large-tiles [data-show='stock-1']", "no requests measured");
         browser.await("h1", "gateway avoids stock-3.");
 
         browser.await(".last-hour", "got fewer calls from this application");

@@ -51,13 +51,13 @@ class DemonstrationTest {
         demonstration.press("f");
         browser.await(
                 "#called-less + ul [data-show='orders-1']",
-                "calls failed or were declined; on the others");
+                "calls got an error, a 4xx or a redirect; on the others");
         browser.click(".service [data-service='orders']");
-        browser.await(".callers [data-service='shop']", "failed");
+        browser.await(".callers [data-service='shop']", "errors");
         browser.await("aside .hints", "Seen from shop, it gets fewer calls");
 
         demonstration.press("p");
         browser.await("h1.amber .fact", "% of the calls to orders fail");
-        browser.await(".traffic.caution[data-service='orders']", "% failed");
+        browser.await(".traffic.caution[data-service='orders']", "% errors");
     }
 }

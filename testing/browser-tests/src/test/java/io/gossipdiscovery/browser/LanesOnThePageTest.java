@@ -57,7 +57,7 @@ class LanesOnThePageTest {
                 Path.of("target", "lanes-" + instances + ".png"),
                 browser.picture("body", ".last-hour"));
         browser.click("aside [data-service='orders@pr-42']");
-        browser.await(".callees [data-service='stock']", "100 % failed");
+        browser.await(".callees [data-service='stock']", "100 % errors");
         browser.await("h1:not(.alarm, .amber)", "None of");
         assertThat(browser.text("h1")).doesNotContain("pr-");
         browser.useDarkPhone();

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.browser;
 
-import io.gossipdiscovery.internal.report.CallGraph;
+import io.gossipdiscovery.internal.report.metrics.CallGraph;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.MemberDescriptor;
@@ -88,15 +88,19 @@ class LargeClusterController {
         if (real == null || real.services().isEmpty()) {
             return real;
         }
-        List<CallGraph.ServiceCalls> services = new ArrayList<>(real.services());
-        CallGraph.ServiceCalls first = services.get(0);
+        List<CallGraph.ServiceMetrics> services = new ArrayList<>(real.services());
+        CallGraph.ServiceMetrics first = services.get(0);
         for (int i = 0; i < SERVICES; i++) {
             services.add(
-                    new CallGraph.ServiceCalls(
+                    new CallGraph.ServiceMetrics(
                             "service-" + i,
+                            first.source(),
+                            false,
                             first.lastMinute(),
                             first.completeSince(),
-                            first.chart()));
+                            first.chart(),
+                            List.of(),
+                            List.of()));
         }
         return new CallGraph(
                 real.time(),

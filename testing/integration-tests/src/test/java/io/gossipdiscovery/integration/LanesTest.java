@@ -17,7 +17,7 @@ import io.gossipdiscovery.integration.LaneApplications.Orders;
 import io.gossipdiscovery.integration.LaneApplications.Shop;
 import io.gossipdiscovery.integration.LaneApplications.WebFluxGateway;
 import io.gossipdiscovery.internal.balancer.CallSeries;
-import io.gossipdiscovery.internal.report.CallGraph.Edge;
+import io.gossipdiscovery.internal.report.metrics.CallGraph.Edge;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.LaneMarks;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.report.Explanation;
-import io.gossipdiscovery.internal.report.Explanation.Step;
-import io.gossipdiscovery.internal.report.HistoryEntry;
-import io.gossipdiscovery.internal.report.HistoryEntry.Kind;
+import io.gossipdiscovery.internal.report.history.Explanation;
+import io.gossipdiscovery.internal.report.history.Explanation.Step;
 import io.gossipdiscovery.internal.report.history.History;
+import io.gossipdiscovery.internal.report.history.HistoryEntry;
+import io.gossipdiscovery.internal.report.history.HistoryEntry.Kind;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.model.MemberStatus;

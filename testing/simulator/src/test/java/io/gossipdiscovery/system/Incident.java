@@ -19,7 +19,15 @@ final class Incident {
         /** One request in five gets an error. */
         SOME_ERRORS,
         /** All requests get the status 401, which their callers turn into an error. */
-        DECLINES,
+        UNAUTHORIZED,
+        /** The same for 27 % of the requests, with the status 429. */
+        RATE_LIMIT,
+        /** Traffic rises fivefold, and 73 % of the requests get the status 429. */
+        SURGE,
+        /** All requests get an error for two seconds in every ten. */
+        RECURRING,
+        /** Requests succeed after 400 ms more. */
+        SLOW_QUERY,
         /** Requests succeed after a little more than a second. */
         SLOWER,
         /** Requests wait for a locked database, and get an error after 30 seconds. */
@@ -41,6 +49,10 @@ final class Incident {
 
         boolean endsPods() {
             return this == KILLED || this == MACHINES_LOST || this == STOPPED;
+        }
+
+        int status() {
+            return this == UNAUTHORIZED ? 401 : this == RATE_LIMIT || this == SURGE ? 429 : 500;
         }
 
         boolean isOfCaller() {

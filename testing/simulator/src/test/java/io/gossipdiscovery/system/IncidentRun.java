@@ -1,7 +1,7 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.report.Diagnosis;
+import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.system.Incident.Kind;
 import io.gossipdiscovery.system.Pod.Attempt;
@@ -77,7 +77,10 @@ final class IncidentRun {
                     requireNone(it -> it.affectsCalls() && !it.kind().isAboutCalls());
                     score(
                             Budget.FALSE_ALARM,
-                            all -> all.stream().noneMatch(statements::isStatistical));
+                            all ->
+                                    all.stream()
+                                            .filter(statements::isStatistical)
+                                            .allMatch(statements::isAboutBatch));
                 });
         shop.find(Shop.OPTIONAL)
                 .ifPresent(
@@ -92,6 +95,10 @@ final class IncidentRun {
         watchFirstMinute(fault);
         watch(world.between(Duration.ofSeconds(10), Duration.ofSeconds(100)), this::checkTimes);
 
+        boolean wasNamed =
+                shop.incidents.size() == 1
+                        && !page.problems.isEmpty()
+                        && isSubject(page.problems.get(0));
         shop.repair(fault);
         shop.usualFailures = 0;
         Predicate<Problem> isAlarm =
@@ -99,7 +106,19 @@ final class IncidentRun {
                         (it.affectsCalls() || it.kind().isAboutCalls())
                                 && !List.of(Shop.OPTIONAL, Shop.REPORTS).contains(it.subject());
         do {
-            watch(Duration.ofSeconds(30), () -> {});
+            watch(
+                    Duration.ofSeconds(30),
+                    () -> {
+                        if (wasNamed) {
+                            score(
+                                    Budget.REPAIR,
+                                    all ->
+                                            all.stream()
+                                                    .filter(isAlarm)
+                                                    .limit(1)
+                                                    .allMatch(it -> names(it, fault)));
+                        }
+                    });
         } while (page.problems.stream().anyMatch(isAlarm)
                 && fault.wasActive(ALL_CLEAR.minus(SECOND), world.now()));
         requireNone(isAlarm);
@@ -111,10 +130,12 @@ final class IncidentRun {
     }
 
     private void watchFirstMinute(Incident fault) {
+        // The requests of a front service count too.
         long calls =
-                shop.applications.stream()
-                        .mapToLong(it -> calls(it, broken, TIME_TO_NAME).size())
-                        .sum();
+                broken.pods.stream()
+                        .flatMap(it -> it.served.stream())
+                        .filter(it -> world.since(it.end()).compareTo(TIME_TO_NAME) <= 0)
+                        .count();
         Budget budget =
                 fault.pods.isEmpty() && calls >= 2 * TIME_TO_NAME.toSeconds()
                         ? budgetOf(fault.kind)
@@ -164,7 +185,15 @@ final class IncidentRun {
     private static @Nullable Budget budgetOf(Kind kind) {
         return switch (kind) {
             case ERRORS, HANGS -> Budget.TOTAL_FAULT;
-            case SOME_ERRORS, DECLINES, SLOW, SLOWER -> Budget.PARTIAL_FAULT;
+            case SOME_ERRORS,
+                    UNAUTHORIZED,
+                    SLOW,
+                    SLOWER,
+                    RATE_LIMIT,
+                    SURGE,
+                    RECURRING,
+                    SLOW_QUERY ->
+                    Budget.PARTIAL_FAULT;
             default -> null;
         };
     }

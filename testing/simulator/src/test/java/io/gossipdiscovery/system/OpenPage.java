@@ -1,13 +1,12 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.report.CallGraph;
-import io.gossipdiscovery.internal.report.CallSurvey;
-import io.gossipdiscovery.internal.report.Diagnoser;
-import io.gossipdiscovery.internal.report.Diagnosis;
-import io.gossipdiscovery.internal.report.OutgoingCalls;
-import io.gossipdiscovery.internal.report.ReadOnlyRequest;
 import io.gossipdiscovery.internal.report.SharedResult;
+import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.diagnosis.CallSurvey;
+import io.gossipdiscovery.internal.report.diagnosis.Diagnoser;
+import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
+import io.gossipdiscovery.internal.report.metrics.CallGraph;
 import io.gossipdiscovery.model.Member;
 
 import java.time.Duration;
@@ -74,18 +73,19 @@ final class OpenPage {
     private CompletableFuture<Diagnosis> survey() {
         NodeProcess node = pod.process;
         Instant now = node.now();
-        CallSurvey survey =
-                new CallSurvey(node.members(), node.catalog(), CallSurvey.SAMPLE_SIZE, now);
+        CallSurvey survey = new CallSurvey(node.members(), node.catalog(), any -> false, now);
         List<Pod> answered = new ArrayList<>();
         Duration time = World.ROUND_TRIP;
         for (Member member : survey.toAsk()) {
             Pod asked = Objects.requireNonNull(shop.pods.get(member.id().address().host()));
             if (canAsk(asked)) {
                 answered.add(asked);
-                byte[] report =
-                        new OutgoingCalls(asked.process.balancers())
-                                .answer(survey.request(), node.nanoTime());
-                survey.add(member, survey.request().decodeResponse(report).orElseThrow());
+                byte[] report = asked.calls.answer(survey.phase(), node.nanoTime());
+                survey.add(
+                        member,
+                        new ReadOnlyRequest.Calls(survey.phase())
+                                .decodeResponse(report)
+                                .orElseThrow());
             } else {
                 survey.add(member, CallGraph.Gap.SILENT);
                 time = SharedResult.QUERY_TIMEOUT;

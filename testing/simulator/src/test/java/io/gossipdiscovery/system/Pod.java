@@ -3,10 +3,12 @@ package io.gossipdiscovery.system;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.CallWindow;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
 import io.gossipdiscovery.internal.report.history.History;
+import io.gossipdiscovery.internal.report.metrics.LocalCalls;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Candidate;
@@ -48,6 +50,14 @@ final class Pod {
     /** The truth about the calls that this pod has made, by service, in the order of their ends. */
     final Map<String, List<Attempt>> attempts = new TreeMap<>();
 
+    /** The truth about the requests that it has answered. */
+    final List<Attempt> served = new ArrayList<>();
+
+    /** When each request has arrived that it has not answered yet. */
+    final List<Duration> serving = new ArrayList<>();
+
+    final LocalCalls calls;
+
     boolean isUnhealthy;
 
     private final Shop shop;
@@ -69,10 +79,10 @@ final class Pod {
             Duration end,
             @Nullable Incident failure,
             boolean isRejected,
-            boolean isDeclined) {
+            boolean isClientError) {
 
         boolean isError() {
-            return failure != null && !isDeclined;
+            return failure != null && !isClientError;
         }
 
         Duration duration() {
@@ -110,6 +120,7 @@ final class Pod {
         process = shop.site.startProvider(application.name, InstanceStatus.STARTING);
         program = Objects.requireNonNull(shop.site.providers.get(process));
         history = process.keepHistory();
+        calls = new LocalCalls(process.balancers());
         startedAt = world.now();
         application.pods.add(this);
         shop.pods.put(process.host, this);
@@ -153,8 +164,31 @@ final class Pod {
         List.copyOf(open).forEach(it -> it.accept(cause));
     }
 
-    void serve(Endpoint endpoint, Reply reply) {
-        Request request = new Request(reply);
+    int statusOf(@Nullable Incident failure, boolean isNotFound) {
+        if (failure == null) {
+            return isNotFound ? 404 : 200;
+        }
+        return failure.broken == application ? failure.kind.status() : 500;
+    }
+
+    /** Counts a request as the starter does. */
+    private Reply counted(boolean isNotFound, Reply reply) {
+        Duration start = world.now();
+        CallWindow window = calls.served().window();
+        CallWindow.Second second = window.startTiming(start.toNanos());
+        serving.add(start);
+        return failure -> {
+            int status = statusOf(failure, isNotFound);
+            window.stopTiming(second, world.since(start).toNanos());
+            window.addServed(status, world.now().toNanos());
+            serving.remove(start);
+            served.add(new Attempt(start, world.now(), failure, false, status / 100 == 4));
+            reply.accept(failure);
+        };
+    }
+
+    void serve(Endpoint endpoint, boolean isNotFound, Reply reply) {
+        Request request = new Request(counted(isNotFound, reply));
         open.add(request);
         Reply done =
                 failure -> {
@@ -210,7 +244,10 @@ final class Pod {
                 continue;
             }
             if (it.kind == Kind.ERRORS
-                    || it.kind == Kind.DECLINES
+                    || it.kind == Kind.UNAUTHORIZED
+                    || it.kind == Kind.RATE_LIMIT && world.random.nextInt(100) < 27
+                    || it.kind == Kind.SURGE && world.random.nextInt(100) < 73
+                    || it.kind == Kind.RECURRING && world.since(it.began).toSeconds() % 10 < 2
                     || it.kind == Kind.SOME_ERRORS && world.random.nextInt(5) == 0
                     || it.kind == Kind.MOSTLY_ERRORS && world.random.nextInt(4) > 0
                     || it.kind == Kind.BROKEN_ENDPOINT
@@ -224,6 +261,8 @@ final class Pod {
             }
             if (it.kind == Kind.SLOW) {
                 usual = Duration.ofMillis(world.random.nextInt(3_000, 8_000));
+            } else if (it.kind == Kind.SLOW_QUERY) {
+                usual = usual.plusMillis(400);
             } else if (it.kind == Kind.SLOWER) {
                 usual = Duration.ofMillis(world.random.nextInt(1_100, 2_000));
             }
@@ -346,6 +385,7 @@ final class Pod {
                         });
                 return;
             }
+            boolean isNotFound = world.random.nextDouble() < callee.notFound;
             Request request =
                     new Request(
                             failure -> {
@@ -354,7 +394,11 @@ final class Pod {
                                                 && world.since(start)
                                                                 .compareTo(dependency.timeout())
                                                         >= 0;
-                                Outcome outcome = isTimeout ? Outcome.TIMEOUT : outcomeOf(failure);
+                                Outcome outcome =
+                                        isTimeout
+                                                ? Outcome.TIMEOUT
+                                                : Outcome.ofHttpStatus(
+                                                        server.statusOf(failure, isNotFound));
                                 call.end(outcome, process.nanoTime());
                                 usesFallback = !isTimeout && target.equals(FALLBACK);
                                 running.remove(start);
@@ -364,7 +408,7 @@ final class Pod {
                                                 world.now(),
                                                 failure,
                                                 false,
-                                                outcome == Outcome.DECLINED));
+                                                outcome == Outcome.CLIENT_ERROR));
                                 reply.accept(failure);
                             });
             if (!dependency.timeout().isZero()) {
@@ -375,19 +419,9 @@ final class Pod {
             } else {
                 server.serve(
                         dependency.target(),
+                        isNotFound,
                         failure -> in(World.ROUND_TRIP, () -> request.accept(failure)));
             }
-        }
-
-        private Outcome outcomeOf(@Nullable Incident failure) {
-            if (failure == null) {
-                return world.random.nextDouble() < callee.notFound
-                        ? Outcome.DECLINED
-                        : Outcome.SUCCESS;
-            }
-            return failure.kind == Kind.DECLINES && failure.broken == callee
-                    ? Outcome.DECLINED
-                    : Outcome.ERROR;
         }
 
         private @Nullable Pod anyReady() {

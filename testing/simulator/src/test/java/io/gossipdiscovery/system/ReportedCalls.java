@@ -1,8 +1,9 @@
 package io.gossipdiscovery.system;
 
-import io.gossipdiscovery.internal.report.CallGraph.Edge;
-import io.gossipdiscovery.internal.report.CallReport;
-import io.gossipdiscovery.internal.report.CallSurvey;
+import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.diagnosis.CallSurvey;
+import io.gossipdiscovery.internal.report.metrics.CallGraph.Edge;
+import io.gossipdiscovery.internal.report.metrics.CallReport;
 import io.gossipdiscovery.model.Member;
 
 import java.time.Duration;
@@ -20,15 +21,16 @@ final class ReportedCalls {
     /** Checks the graph of a process, given the callers that would respond. */
     static void check(World world, NodeProcess asking, List<SimCaller> callers) {
         CallSurvey survey =
-                new CallSurvey(
-                        asking.members(), asking.catalog(), CallSurvey.SAMPLE_SIZE, asking.now());
+                new CallSurvey(asking.members(), asking.catalog(), any -> false, asking.now());
         Map<String, SimCaller> asked = new HashMap<>();
         for (Member member : survey.toAsk()) {
             survey.add(member, CallReport.EMPTY);
             callers.forEach(
                     caller -> {
                         if (caller.process.self().equals(member.id())) {
-                            survey.add(member, caller.report(survey.request()));
+                            survey.add(
+                                    member,
+                                    caller.report(new ReadOnlyRequest.Calls(survey.phase())));
                             asked.put(caller.process.host, caller);
                         }
                     });

@@ -42,7 +42,7 @@ enum Sabotage {
         return new Problem(
                 it.kind(),
                 subject,
-                it.affectsCalls(),
+                it.severity(),
                 it.summary(),
                 it.detail(),
                 it.since(),

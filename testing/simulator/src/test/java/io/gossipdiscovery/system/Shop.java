@@ -65,12 +65,7 @@ final class Shop {
         applications.forEach(it -> it.notFound = world.pick(List.of(0.0, 0.0, 0.05, 0.4)));
         double worstRoute = world.pick(List.of(0.0, 0.005, 0.02));
         usualFailures =
-                worstRoute
-                        / endpoints.stream()
-                                .flatMap(it -> it.calls().stream())
-                                .mapToInt(it -> it.target().requests())
-                                .max()
-                                .orElse(1);
+                worstRoute / endpoints.stream().mapToInt(Endpoint::requests).max().orElse(1);
         world.tell("the share of the requests that fail anyway is " + usualFailures);
         for (Application it : applications) {
             IntStream.range(0, world.random.nextInt(1, 4)).forEach(any -> new Pod(this, it));
@@ -167,10 +162,18 @@ final class Shop {
         List<Pod> ready = endpoint.owner().ready();
         int burst = world.random.nextInt(50) == 0 ? 8 : 1;
         for (int i = 0; i < burst && !ready.isEmpty(); i++) {
-            world.pick(ready).serve(endpoint, failure -> {});
+            world.pick(ready)
+                    .serve(
+                            endpoint,
+                            world.random.nextDouble() < endpoint.owner().notFound,
+                            failure -> {});
         }
         long millis = (long) (pause.toMillis() * world.random.nextDouble(0.5, 1.5));
-        world.in(Duration.ofMillis(millis), () -> sendRequests(endpoint, pause));
+        boolean isSurge =
+                incidents.stream().anyMatch(it -> it.kind == Kind.SURGE && it.ended == null);
+        world.in(
+                Duration.ofMillis(isSurge ? millis / 5 : millis),
+                () -> sendRequests(endpoint, pause));
     }
 
     Optional<Application> find(String name) {

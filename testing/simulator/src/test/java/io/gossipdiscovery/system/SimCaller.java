@@ -9,10 +9,10 @@ import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
-import io.gossipdiscovery.internal.report.CallReport;
-import io.gossipdiscovery.internal.report.OutgoingCalls;
-import io.gossipdiscovery.internal.report.ProblemTracker;
-import io.gossipdiscovery.internal.report.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.diagnosis.ProblemTracker;
+import io.gossipdiscovery.internal.report.metrics.CallReport;
+import io.gossipdiscovery.internal.report.metrics.LocalCalls;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 
 import java.time.Duration;
@@ -57,9 +57,10 @@ final class SimCaller {
 
     /** Returns the report of this caller, after it has passed through its bytes. */
     CallReport report(ReadOnlyRequest.Calls request) {
-        OutgoingCalls calls = new OutgoingCalls(process.balancers());
+        LocalCalls calls = new LocalCalls(process.balancers());
         calls.setApplication(process.host);
-        return request.decodeResponse(calls.answer(request, process.nanoTime())).orElseThrow();
+        return request.decodeResponse(calls.answer(request.phase(), process.nanoTime()))
+                .orElseThrow();
     }
 
     Set<String> services() {
@@ -112,7 +113,7 @@ final class SimCaller {
 
     private static Outcome outcomeOf(Program program) {
         if (!program.isRunning()) {
-            return Outcome.DECLINED; // another program has the port
+            return Outcome.CLIENT_ERROR; // another program has the port
         }
         return program.answersWithErrors ? Outcome.ERROR : Outcome.SUCCESS;
     }

@@ -2,7 +2,8 @@ package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.CallSeries;
-import io.gossipdiscovery.internal.report.CallGraph.ServiceCalls;
+import io.gossipdiscovery.internal.report.metrics.CallGraph;
+import io.gossipdiscovery.internal.report.metrics.CallGraph.ServiceMetrics;
 import io.gossipdiscovery.system.Pod.Attempt;
 
 import java.time.Duration;
@@ -23,11 +24,12 @@ final class StatedFigures {
 
     private static final Pattern ENTRY =
             Pattern.compile(
-                    "(?<percent>\\d+) % of the (latest )?calls (from (?<callers>.+?) )?to (?<service>\\S+) (?<verb>\\D+?)((?<seconds>\\d+) s)?\\. That is (?<bad>\\S+) of (?<all>[\\d,]*\\d).*");
+                    "(?<percent>\\d+) % of the (recent )?(?<noun>calls|requests) (from (?<callers>.+?) )?to (?<service>\\S+) (?<verb>[^.]+?)((?<limit>\\d+) (?<unit>m?s))?\\. That is (?<bad>\\S+) of (?<all>[\\d,]*\\d).*");
 
-    /**
-     * The present level may leave out the calls of this many seconds, while they could be a glitch.
-     */
+    private static final Pattern OF_INSTANCES =
+            Pattern.compile("(?<names>.+) fail\\w* (?<bad>\\S+) of (?<all>\\S+) requests, .*");
+
+    /** An entry about latency leaves out the calls of up to this many seconds beyond its limit. */
     private static final int LAG = 10;
 
     private final List<Pod> asked;
@@ -56,13 +58,19 @@ final class StatedFigures {
         this.now = now;
     }
 
-    boolean areRight(ServiceCalls stated) {
-        List<Attempt> all = attempts(asked, stated.service());
+    boolean areRight(ServiceMetrics stated) {
+        List<Attempt> all =
+                stated.source() == CallGraph.Source.CALLERS
+                        ? attempts(asked, stated.service())
+                        : served(instancesOf(stated.service()));
         List<Attempt> failed = all.stream().filter(Attempt::isError).toList();
-        List<Attempt> declined = all.stream().filter(Attempt::isDeclined).toList();
+        List<Attempt> clientErrors = all.stream().filter(Attempt::isClientError).toList();
         return areRight(all, stated.lastMinute().calls(), stated.chart().calls())
-                && areRight(failed, stated.lastMinute().failures(), stated.chart().failures())
-                && areRight(declined, stated.lastMinute().declined(), stated.chart().declined());
+                && areRight(failed, stated.lastMinute().errors(), stated.chart().errors())
+                && areRight(
+                        clientErrors,
+                        stated.lastMinute().clientErrors(),
+                        stated.chart().clientErrors());
     }
 
     /** A run is shorter than a chart. */
@@ -73,6 +81,15 @@ final class StatedFigures {
 
     /** Returns whether the figures of an entry are those of the latest calls. */
     boolean areRight(Problem problem) {
+        Matcher outliers = OF_INSTANCES.matcher(problem.summary());
+        if (outliers.matches()) {
+            List<String> names = List.of(outliers.group("names").split(", | and "));
+            return areCounted(
+                    outliers,
+                    served(asked.stream().filter(it -> names.contains(it.toString())).toList()),
+                    Attempt::isError,
+                    0);
+        }
         Matcher entry = ENTRY.matcher(problem.summary() + " " + problem.detail());
         if (!entry.matches()) {
             return false;
@@ -91,32 +108,69 @@ final class StatedFigures {
                                                 || names.contains(it.toString()))
                         .toList();
         String service = entry.group("service");
-        int seconds = entry.group("seconds") == null ? 0 : Integer.parseInt(entry.group("seconds"));
-        List<Attempt> attempts = new ArrayList<>(attempts(pods, service));
-        Predicate<Attempt> isBad =
-                entry.group("verb").startsWith("fail") ? Attempt::isError : Attempt::isDeclined;
-        if (seconds > 0) {
-            pods.forEach(it -> attempts.addAll(it.running(service)));
+        boolean isServed = entry.group("noun").equals("requests");
+        List<Attempt> attempts =
+                new ArrayList<>(isServed ? served(instancesOf(service)) : attempts(pods, service));
+        long millis =
+                entry.group("limit") == null
+                        ? 0
+                        : number(entry, "limit") * (entry.group("unit").equals("s") ? 1000 : 1);
+        Predicate<Attempt> isBad = Attempt::isError;
+        if (millis > 0) {
+            if (isServed) {
+                instancesOf(service)
+                        .forEach(
+                                pod ->
+                                        pod.serving.forEach(
+                                                it ->
+                                                        attempts.add(
+                                                                new Attempt(
+                                                                        it, now, null, false,
+                                                                        false))));
+            } else {
+                pods.forEach(it -> attempts.addAll(it.running(service)));
+            }
             attempts.removeIf(it -> it.duration().isZero());
-            isBad = it -> it.duration().compareTo(Duration.ofSeconds(seconds)) > 0;
+            isBad = it -> it.duration().compareTo(Duration.ofMillis(millis)) > 0;
+        } else if (entry.group("verb").contains("4xx")) {
+            attempts.removeIf(
+                    it -> isServed && it.isClientError() && it.failure() == null); // status 404
+            isBad = Attempt::isClientError;
         }
-        Function<Attempt, Duration> time = seconds > 0 ? Attempt::start : Attempt::end;
+        return Math.abs(
+                                number(entry, "percent")
+                                        - 100.0 * number(entry, "bad") / number(entry, "all"))
+                        <= 1
+                && areCounted(entry, attempts, isBad, millis);
+    }
+
+    private static long number(Matcher entry, String name) {
+        return Long.parseLong(entry.group(name).replace(",", ""));
+    }
+
+    private List<Pod> instancesOf(String service) {
+        return asked.stream().filter(it -> it.application.name.equals(service)).toList();
+    }
+
+    private static List<Attempt> served(List<Pod> pods) {
+        return pods.stream().flatMap(it -> it.served.stream()).toList();
+    }
+
+    private boolean areCounted(
+            Matcher entry, List<Attempt> attempts, Predicate<Attempt> isBad, long slowMillis) {
+        Function<Attempt, Duration> time = slowMillis > 0 ? Attempt::start : Attempt::end;
         Tally all = new Tally(attempts.stream().map(time));
         Tally bad = new Tally(attempts.stream().filter(isBad).map(time));
-        long statedBad = Long.parseLong(entry.group("bad").replace(",", ""));
-        long statedAll = Long.parseLong(entry.group("all").replace(",", ""));
-        return Math.abs(Integer.parseInt(entry.group("percent")) - 100.0 * statedBad / statedAll)
-                        <= 1
-                && IntStream.rangeClosed(0, seconds + LAG)
-                        .anyMatch(
-                                from ->
-                                        IntStream.range(from + 1, CallSeries.SECONDS)
-                                                .anyMatch(
-                                                        to ->
-                                                                all.has(statedAll, from, to)
-                                                                        && bad.has(
-                                                                                statedBad, from,
-                                                                                to)));
+        long statedBad = number(entry, "bad");
+        long statedAll = number(entry, "all");
+        return IntStream.rangeClosed(0, (int) (slowMillis / 1000) + LAG)
+                .anyMatch(
+                        from ->
+                                IntStream.range(from + 1, CallSeries.SECONDS)
+                                        .anyMatch(
+                                                to ->
+                                                        all.has(statedAll, from, to)
+                                                                && bad.has(statedBad, from, to)));
     }
 
     private static List<Attempt> attempts(List<Pod> pods, String service) {

@@ -48,6 +48,7 @@ final class Statements {
     boolean hasRightTime(Problem problem) {
         Instant since = problem.since();
         return since == null
+                || isAboutBatch(problem)
                 || shop.incidents.stream()
                         .filter(
                                 it ->
@@ -57,6 +58,16 @@ final class Statements {
                                 it ->
                                         Math.abs(since.toEpochMilli() - it.began.toMillis())
                                                 <= 60_000);
+    }
+
+    /**
+     * A warning about an unusual batch is true. It must explain nothing beyond the batch's caller.
+     */
+    boolean isAboutBatch(Problem it) {
+        return it.kind() == ProblemKind.CALLS_SLOW
+                && it.subject().equals(Shop.REPORTS)
+                && !it.affectsCalls()
+                && !it.detail().contains("Further up");
     }
 
     /** The usual failures can cause these entries by chance, so they have a {@link Budget}. */
@@ -136,8 +147,8 @@ final class Statements {
                 .anyMatch(
                         it ->
                                 it.failure() != null
-                                        || it.isDeclined()
-                                        || it.duration().toSeconds() >= 1);
+                                        || it.isClientError()
+                                        || it.duration().toMillis() >= 250);
     }
 
     /**

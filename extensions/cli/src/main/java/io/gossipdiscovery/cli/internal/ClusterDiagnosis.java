@@ -2,13 +2,14 @@ package io.gossipdiscovery.cli.internal;
 
 import io.gossipdiscovery.cli.internal.ClusterClient.NoAnswerException;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.report.CallGraph;
-import io.gossipdiscovery.internal.report.CallGraph.Edge;
-import io.gossipdiscovery.internal.report.CallGraph.Gap;
-import io.gossipdiscovery.internal.report.CallGraph.Missing;
-import io.gossipdiscovery.internal.report.CallReport;
-import io.gossipdiscovery.internal.report.CallSurvey;
-import io.gossipdiscovery.internal.report.Diagnosis;
+import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.diagnosis.CallSurvey;
+import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
+import io.gossipdiscovery.internal.report.metrics.CallGraph;
+import io.gossipdiscovery.internal.report.metrics.CallGraph.Edge;
+import io.gossipdiscovery.internal.report.metrics.CallGraph.Gap;
+import io.gossipdiscovery.internal.report.metrics.CallGraph.Missing;
+import io.gossipdiscovery.internal.report.metrics.CallReport;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;
@@ -45,11 +46,12 @@ public record ClusterDiagnosis(List<Problem> diagnosis, @Nullable CallGraph call
     public static ClusterDiagnosis ofAllCalls(ClusterClient cluster, ClusterView view)
             throws InterruptedException {
         Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        CallSurvey survey = new CallSurvey(view.members(), view.catalog(), Integer.MAX_VALUE, now);
+        CallSurvey survey = new CallSurvey(view.members(), view.catalog(), any -> true, now);
         Map<Address, CallReport> reports =
                 cluster.ask(
                         survey.toAsk().stream().map(it -> it.id().address()).toList(),
-                        (reader, node) -> reader.request(node, survey.request()));
+                        (reader, node) ->
+                                reader.request(node, new ReadOnlyRequest.Calls(survey.phase())));
         for (Member member : survey.toAsk()) {
             Optional.ofNullable(reports.get(member.id().address()))
                     .ifPresentOrElse(
@@ -130,7 +132,7 @@ public record ClusterDiagnosis(List<Problem> diagnosis, @Nullable CallGraph call
         }
         if (graph.asked() < graph.members()) {
             lines.add(
-                    "The calls are those of %s of %s nodes, spread evenly over the applications."
+                    "The metrics are estimated from a sample of %s of %s nodes."
                             .formatted(graph.asked(), graph.members()));
         }
         for (Gap gap : Gap.values()) {

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.cli.internal;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.report.MemberDetails;
-import io.gossipdiscovery.internal.report.ReadOnlyRequest;
-import io.gossipdiscovery.internal.report.TerminatedInstance;
-import io.gossipdiscovery.internal.report.TerminatedInstance.Cause;
+import io.gossipdiscovery.internal.report.answers.MemberDetails;
+import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.history.TerminatedInstance;
+import io.gossipdiscovery.internal.report.history.TerminatedInstance.Cause;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 

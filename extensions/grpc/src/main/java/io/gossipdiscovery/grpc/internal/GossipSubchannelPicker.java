@@ -130,7 +130,7 @@ final class GossipSubchannelPicker extends SubchannelPicker {
             case DEADLINE_EXCEEDED -> Outcome.TIMEOUT;
             case CANCELLED -> Outcome.ABANDONED;
             case UNAVAILABLE, UNKNOWN, INTERNAL, DATA_LOSS, UNIMPLEMENTED -> Outcome.ERROR;
-            default -> Outcome.DECLINED;
+            default -> Outcome.CLIENT_ERROR;
         };
     }
 

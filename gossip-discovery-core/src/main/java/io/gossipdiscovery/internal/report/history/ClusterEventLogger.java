@@ -1,6 +1,5 @@
 package io.gossipdiscovery.internal.report.history;
 
-import io.gossipdiscovery.internal.report.HistoryEntry;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 

@@ -6,16 +6,11 @@ import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.common.ListChange;
 import io.gossipdiscovery.internal.common.LruMap;
-import io.gossipdiscovery.internal.report.CatalogProblems;
-import io.gossipdiscovery.internal.report.Diagnoser;
-import io.gossipdiscovery.internal.report.Explanation;
-import io.gossipdiscovery.internal.report.Explanation.Agreement;
-import io.gossipdiscovery.internal.report.Explanation.Step;
-import io.gossipdiscovery.internal.report.HistoryEntry;
-import io.gossipdiscovery.internal.report.HistoryEntry.Kind;
-import io.gossipdiscovery.internal.report.NodeActivity;
-import io.gossipdiscovery.internal.report.Observations;
-import io.gossipdiscovery.internal.report.TerminatedInstance;
+import io.gossipdiscovery.internal.report.diagnosis.CatalogProblems;
+import io.gossipdiscovery.internal.report.diagnosis.Diagnoser;
+import io.gossipdiscovery.internal.report.history.Explanation.Agreement;
+import io.gossipdiscovery.internal.report.history.Explanation.Step;
+import io.gossipdiscovery.internal.report.history.HistoryEntry.Kind;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
@@ -156,6 +151,7 @@ public final class History implements MemberListener {
                     disagreeing,
                     Map.copyOf(unhealthySince),
                     terminated,
+                    this.ended.crashes(),
                     isolatedSince);
         }
     }

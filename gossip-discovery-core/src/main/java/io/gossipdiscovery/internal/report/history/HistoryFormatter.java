@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.report.history;
 
-import io.gossipdiscovery.internal.report.Explanation.Probe;
+import io.gossipdiscovery.internal.report.history.Explanation.Probe;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 
 import java.util.List;

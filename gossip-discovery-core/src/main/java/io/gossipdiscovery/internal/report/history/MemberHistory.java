@@ -1,13 +1,12 @@
 package io.gossipdiscovery.internal.report.history;
 
 import io.gossipdiscovery.internal.common.ListChange;
-import io.gossipdiscovery.internal.report.Explanation.Agreement;
-import io.gossipdiscovery.internal.report.Explanation.Kind;
-import io.gossipdiscovery.internal.report.Explanation.Probe;
-import io.gossipdiscovery.internal.report.Explanation.Report;
-import io.gossipdiscovery.internal.report.Explanation.Status;
-import io.gossipdiscovery.internal.report.Explanation.Step;
-import io.gossipdiscovery.internal.report.HistoryEntry;
+import io.gossipdiscovery.internal.report.history.Explanation.Agreement;
+import io.gossipdiscovery.internal.report.history.Explanation.Kind;
+import io.gossipdiscovery.internal.report.history.Explanation.Probe;
+import io.gossipdiscovery.internal.report.history.Explanation.Report;
+import io.gossipdiscovery.internal.report.history.Explanation.Status;
+import io.gossipdiscovery.internal.report.history.Explanation.Step;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;

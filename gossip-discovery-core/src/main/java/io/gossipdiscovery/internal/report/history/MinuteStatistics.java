@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.report.history;
 
-import io.gossipdiscovery.internal.report.NodeActivity.Minute;
+import io.gossipdiscovery.internal.report.history.NodeActivity.Minute;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult.ReplyPath;
 

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.report.history;
 
 import io.gossipdiscovery.internal.common.LruMap;
-import io.gossipdiscovery.internal.report.NodeActivity.RejectedSender;
+import io.gossipdiscovery.internal.report.history.NodeActivity.RejectedSender;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.model.Address;
 

@@ -2,9 +2,8 @@ package io.gossipdiscovery.internal.report.history;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.common.ListChange;
-import io.gossipdiscovery.internal.report.Explanation.Status;
-import io.gossipdiscovery.internal.report.TerminatedInstance;
-import io.gossipdiscovery.internal.report.TerminatedInstance.Cause;
+import io.gossipdiscovery.internal.report.history.Explanation.Status;
+import io.gossipdiscovery.internal.report.history.TerminatedInstance.Cause;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -17,8 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -66,6 +67,12 @@ final class TerminatedInstances {
     /** The number of entries in {@link #ended}, by {@link Instance.Key#service}. */
     private final Map<String, Integer> counts = new HashMap<>();
 
+    /**
+     * The latest processes that have certainly crashed, oldest first, also if they have been
+     * restarted. At most {@link #MAX_INSTANCES} are kept.
+     */
+    private final Deque<TerminatedInstance> crashes = new ArrayDeque<>();
+
     /** A copy that readers evaluate without the lock, for which the event loop would wait. */
     record Copy(List<TerminatedInstance> ended, List<Member> running) {
 
@@ -83,6 +90,10 @@ final class TerminatedInstances {
                     .sorted(Comparator.comparing(TerminatedInstance::at))
                     .toList();
         }
+    }
+
+    List<TerminatedInstance> crashes() {
+        return List.copyOf(crashes);
     }
 
     Copy copy(Instant now) {
@@ -236,6 +247,14 @@ final class TerminatedInstances {
                         .filter(it -> !isFailedRestart(it))
                         .toList();
         for (TerminatedInstance it : added) {
+            if (it.isCrash()
+                    && (cause == Cause.REPLACED
+                            || evidence == FailureEvidence.CONNECTION_REFUSED)) {
+                crashes.add(it);
+                if (crashes.size() > MAX_INSTANCES) {
+                    crashes.remove();
+                }
+            }
             Identity identity = Identity.of(it.instance());
             remove(identity);
             ended.put(identity, it);

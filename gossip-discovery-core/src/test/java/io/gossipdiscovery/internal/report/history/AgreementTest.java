@@ -7,9 +7,8 @@ import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.report.Explanation.Agreement;
-import io.gossipdiscovery.internal.report.HistoryEntry;
-import io.gossipdiscovery.internal.report.HistoryEntry.Kind;
+import io.gossipdiscovery.internal.report.history.Explanation.Agreement;
+import io.gossipdiscovery.internal.report.history.HistoryEntry.Kind;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;

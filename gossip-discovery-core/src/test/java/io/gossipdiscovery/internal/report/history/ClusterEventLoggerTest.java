@@ -6,8 +6,7 @@ import static io.gossipdiscovery.internal.report.history.TestMembers.unknown;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.report.HistoryEntry;
-import io.gossipdiscovery.internal.report.HistoryEntry.Kind;
+import io.gossipdiscovery.internal.report.history.HistoryEntry.Kind;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 

@@ -10,10 +10,8 @@ import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.gossipdiscovery.internal.report.Explanation;
-import io.gossipdiscovery.internal.report.Explanation.Status;
-import io.gossipdiscovery.internal.report.HistoryEntry;
-import io.gossipdiscovery.internal.report.HistoryEntry.Kind;
+import io.gossipdiscovery.internal.report.history.Explanation.Status;
+import io.gossipdiscovery.internal.report.history.HistoryEntry.Kind;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult.ReplyPath;

@@ -9,10 +9,10 @@ import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.gossipdiscovery.internal.report.Explanation.Kind;
-import io.gossipdiscovery.internal.report.Explanation.Probe;
-import io.gossipdiscovery.internal.report.Explanation.Report;
-import io.gossipdiscovery.internal.report.Explanation.Step;
+import io.gossipdiscovery.internal.report.history.Explanation.Kind;
+import io.gossipdiscovery.internal.report.history.Explanation.Probe;
+import io.gossipdiscovery.internal.report.history.Explanation.Report;
+import io.gossipdiscovery.internal.report.history.Explanation.Step;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;

@@ -6,7 +6,7 @@ import static io.gossipdiscovery.internal.report.history.TestMembers.reply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.report.NodeActivity.Minute;
+import io.gossipdiscovery.internal.report.history.NodeActivity.Minute;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult.ReplyPath;
 import io.gossipdiscovery.model.NodeId;
 

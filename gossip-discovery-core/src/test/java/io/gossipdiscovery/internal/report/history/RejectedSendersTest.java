@@ -2,7 +2,7 @@ package io.gossipdiscovery.internal.report.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.report.NodeActivity.RejectedSender;
+import io.gossipdiscovery.internal.report.history.NodeActivity.RejectedSender;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.model.Address;
 

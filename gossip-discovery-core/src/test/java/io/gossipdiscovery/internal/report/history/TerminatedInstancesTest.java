@@ -9,8 +9,7 @@ import static io.gossipdiscovery.model.MemberStatus.LEFT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.report.TerminatedInstance;
-import io.gossipdiscovery.internal.report.TerminatedInstance.Cause;
+import io.gossipdiscovery.internal.report.history.TerminatedInstance.Cause;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.Address;

@@ -5,7 +5,7 @@ import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.catalog.records.TestRecords;
-import io.gossipdiscovery.internal.report.TerminatedInstance;
+import io.gossipdiscovery.internal.report.history.TerminatedInstance;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.ExternalState;

@@ -5,12 +5,12 @@ import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.CallStatistics;
 import io.gossipdiscovery.internal.catalog.ClientView;
-import io.gossipdiscovery.internal.report.CallGraph;
-import io.gossipdiscovery.internal.report.Explanation;
-import io.gossipdiscovery.internal.report.Explanation.Status;
-import io.gossipdiscovery.internal.report.HistoryEntry;
-import io.gossipdiscovery.internal.report.SettingsComparison;
-import io.gossipdiscovery.internal.report.TerminatedInstance;
+import io.gossipdiscovery.internal.report.answers.SettingsComparison;
+import io.gossipdiscovery.internal.report.history.Explanation;
+import io.gossipdiscovery.internal.report.history.Explanation.Status;
+import io.gossipdiscovery.internal.report.history.HistoryEntry;
+import io.gossipdiscovery.internal.report.history.TerminatedInstance;
+import io.gossipdiscovery.internal.report.metrics.CallGraph;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -209,7 +209,7 @@ public record ClusterDescriptor(
             @Nullable Long millis,
             int running,
             int ended,
-            int failed,
+            int errors,
             FiguresState state,
             @Nullable String why) {
 

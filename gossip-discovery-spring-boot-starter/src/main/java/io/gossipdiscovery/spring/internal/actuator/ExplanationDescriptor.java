@@ -2,8 +2,8 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 
-import io.gossipdiscovery.internal.report.Explanation;
-import io.gossipdiscovery.internal.report.TerminatedInstance;
+import io.gossipdiscovery.internal.report.history.Explanation;
+import io.gossipdiscovery.internal.report.history.TerminatedInstance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;

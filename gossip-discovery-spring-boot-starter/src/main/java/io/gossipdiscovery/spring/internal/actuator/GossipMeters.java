@@ -161,7 +161,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
      */
     private Map<Outcome, LongAdder> newCounts(String tag) {
         Map<Outcome, LongAdder> counts = new EnumMap<>(Outcome.class);
-        Stream.of(Outcome.SUCCESS, Outcome.DECLINED, Outcome.ERROR)
+        Stream.of(Outcome.SUCCESS, Outcome.REDIRECT, Outcome.CLIENT_ERROR, Outcome.ERROR)
                 .forEach(it -> counts.put(it, new LongAdder()));
         registries.forEach(it -> bindCalls(it, tag, counts));
         return counts;
@@ -174,7 +174,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
                     .tag(SERVICE, tag)
                     .tag("outcome", text(it.getKey()))
                     .description(
-                            "Attempts to call a service, by outcome: success, declined or error")
+                            "Attempts to call a service, by outcome: success, redirect, client_error or error")
                     .register(registry);
         }
     }

@@ -7,10 +7,10 @@ import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.report.EncryptionStatus;
-import io.gossipdiscovery.internal.report.NodeActivity;
-import io.gossipdiscovery.internal.report.NodeActivity.Minute;
-import io.gossipdiscovery.internal.report.NodeActivity.RejectedSender;
+import io.gossipdiscovery.internal.report.answers.EncryptionStatus;
+import io.gossipdiscovery.internal.report.history.NodeActivity;
+import io.gossipdiscovery.internal.report.history.NodeActivity.Minute;
+import io.gossipdiscovery.internal.report.history.NodeActivity.RejectedSender;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;

@@ -65,7 +65,7 @@ class CallGraphEndpointTest {
         var watch =
                 load.scheduleWithFixedDelay(
                         () -> {
-                            alarms.addAll(diagnosis(gateway, "[?(@.affectsCalls == true)]"));
+                            alarms.addAll(diagnosis(gateway, "[?(@.severity == 'CRITICAL')]"));
                             alarms.addAll(read(gateway, "edges[*].faults[*]"));
                         },
                         0,

@@ -147,7 +147,7 @@ class MetersTest {
             shop.start();
 
             assertThat(calls(shop, "stock", "success")).isEqualTo(round);
-            assertThat(calls(shop, "stock", "declined")).isEqualTo(round);
+            assertThat(calls(shop, "stock", "client_error")).isEqualTo(round);
             assertThat(calls(shop, "stock", "error")).isEqualTo(3 * round);
         }
     }

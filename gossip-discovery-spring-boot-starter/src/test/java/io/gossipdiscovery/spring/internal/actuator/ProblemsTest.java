@@ -80,7 +80,7 @@ class ProblemsTest {
         assertThat(count("stock", "error"))
                 .isPositive()
                 .isEqualTo(count("vets", "error"))
-                .isEqualTo(count("cart", "declined"));
+                .isEqualTo(count("cart", "client_error"));
         assertThat(count("cart", "error")).isZero();
 
         register("vets", 4);

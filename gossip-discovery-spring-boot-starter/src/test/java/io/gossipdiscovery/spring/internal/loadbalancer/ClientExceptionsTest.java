@@ -75,7 +75,7 @@ class ClientExceptionsTest {
     @Test
     void anExceptionWithAStatusCountsAsThatStatus() {
         assertThat(ClientExceptions.outcomeOf(new HttpClientErrorException(HttpStatus.NOT_FOUND)))
-                .isEqualTo(Outcome.DECLINED);
+                .isEqualTo(Outcome.CLIENT_ERROR);
         assertThat(ClientExceptions.outcomeOf(new HttpServerErrorException(HttpStatus.BAD_GATEWAY)))
                 .isEqualTo(Outcome.ERROR);
     }

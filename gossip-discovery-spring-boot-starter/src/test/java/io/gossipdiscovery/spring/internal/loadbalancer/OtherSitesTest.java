@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.internal.report.PrometheusTargets;
+import io.gossipdiscovery.internal.report.answers.PrometheusTargets;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;

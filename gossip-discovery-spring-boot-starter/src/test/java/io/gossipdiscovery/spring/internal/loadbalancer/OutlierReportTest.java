@@ -11,7 +11,7 @@ import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.report.HistoryEntry;
+import io.gossipdiscovery.internal.report.history.HistoryEntry;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.Applications;
@@ -121,7 +121,7 @@ class OutlierReportTest {
                 .singleElement()
                 .asString()
                 .matches(
-                        "(\\d+) of its last \\1 calls failed or were declined; on the others, 0 of 40");
+                        "(\\d+) of its last \\1 calls got an error, a 4xx or a redirect; on the others, 0 of 40");
         assertThat(answer.<List<Integer>>read("$.calls[?(@.id == 'id-1')].millis"))
                 .containsExactly(40);
         assertThat(get(meter + "&tag=reason:failing").<Double>read("$.measurements[0].value"))
@@ -219,7 +219,7 @@ class OutlierReportTest {
 
         assertThat(
                         get("gossip/services/" + service)
-                                .<List<Integer>>read("$.calls[*].failed")
+                                .<List<Integer>>read("$.calls[*].errors")
                                 .get(2))
                 .isPositive();
         assertThat(why()).isNull();

@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.internal.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.report.PrometheusTargets;
+import io.gossipdiscovery.internal.report.answers.PrometheusTargets;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;

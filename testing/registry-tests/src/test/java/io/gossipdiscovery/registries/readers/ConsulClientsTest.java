@@ -13,7 +13,7 @@ import com.google.gson.JsonParser;
 
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.report.PrometheusTargets;
+import io.gossipdiscovery.internal.report.answers.PrometheusTargets;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;

@@ -7,7 +7,7 @@ import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.report.PrometheusTargets;
+import io.gossipdiscovery.internal.report.answers.PrometheusTargets;
 
 import java.time.Instant;
 import java.util.List;

@@ -4,10 +4,11 @@ import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterDiagnosis;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.Table;
-import io.gossipdiscovery.internal.report.CallGraph;
-import io.gossipdiscovery.internal.report.CallGraph.Edge;
-import io.gossipdiscovery.internal.report.CallGraph.Figures;
+import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
 import io.gossipdiscovery.internal.report.Sentences;
+import io.gossipdiscovery.internal.report.metrics.CallGraph;
+import io.gossipdiscovery.internal.report.metrics.CallGraph.Edge;
+import io.gossipdiscovery.internal.report.metrics.CallGraph.Metrics;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,7 +28,7 @@ import java.util.regex.Pattern;
             "Lists which application calls which service, with the calls of the last minute.",
             "Only calls through the load balancer of this library are known.",
             "The answer is no if most calls of an application to a service fail,",
-            "except with --mermaid. A status such as 404 counts as declined, not as failed."
+            "except with --mermaid. A status such as 404 is a client error (4xx), not an error."
         })
 final class CallsCommand extends ClusterCommand {
 
@@ -92,9 +93,9 @@ final class CallsCommand extends ClusterCommand {
                         "nodes",
                         "service",
                         "calls in 60 s",
-                        "failed",
-                        "declined",
-                        "duration",
+                        "errors",
+                        "4xx",
+                        "p95 latency",
                         "last call",
                         "status");
         for (Edge it : graph.edges()) {
@@ -103,18 +104,18 @@ final class CallsCommand extends ClusterCommand {
                     it.members(),
                     it.service(),
                     it.lastMinute().calls(),
-                    it.lastMinute().failures(),
-                    it.lastMinute().declined(),
-                    duration(it.lastMinute()),
+                    it.lastMinute().errors(),
+                    it.lastMinute().clientErrors(),
+                    latency(it.lastMinute()),
                     it.lastCall().truncatedTo(ChronoUnit.SECONDS),
                     it.failing() ? "failing" : "");
         }
         return table;
     }
 
-    /** Returns the mean duration, and the number of calls that it lacks because they still wait. */
-    static String duration(Figures it) {
-        return (it.millis() == 0 ? "-" : Sentences.duration(it.millis()))
+    /** Returns the p95 latency, and the number of calls that are still waiting. */
+    static String latency(Metrics it) {
+        return (it.p95Millis() == 0 ? "-" : Sentences.duration(it.p95Millis()))
                 + (it.waiting() == 0 ? "" : " (" + it.waiting() + " waiting)");
     }
 

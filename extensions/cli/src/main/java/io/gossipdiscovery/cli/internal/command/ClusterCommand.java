@@ -69,7 +69,9 @@ abstract class ClusterCommand implements Callable<Integer> {
             List<Problem> problems = found.diagnosis();
             Predicate<Problem> isOutage =
                     it ->
-                            it.affectsCalls() && !it.affected().isEmpty()
+                            it.affectsCalls()
+                                            && (it.kind().isAboutCalls()
+                                                    || !it.affected().isEmpty())
                                     || kinds.contains(it.kind());
             return new Answer(
                     isYes && problems.stream().noneMatch(isOutage),

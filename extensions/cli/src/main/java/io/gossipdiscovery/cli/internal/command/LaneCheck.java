@@ -7,9 +7,9 @@ import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
 import io.gossipdiscovery.internal.balancer.CallCounts;
 import io.gossipdiscovery.internal.balancer.CallSeries;
 import io.gossipdiscovery.internal.client.NodeClient;
-import io.gossipdiscovery.internal.report.CallReport;
-import io.gossipdiscovery.internal.report.CallSurvey;
-import io.gossipdiscovery.internal.report.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.metrics.CallReport;
+import io.gossipdiscovery.internal.report.metrics.MemberSample;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.ServiceLane;
 
@@ -35,7 +35,7 @@ record LaneCheck(String lane, List<String> services, Instant since) {
     private static final int MARGIN_SECONDS = 3;
 
     private static final String COUNTS =
-            "%s: %s of %s calls failed. Declined (3xx or 4xx): %s. Over 1 s: %s. Still waiting: %s.";
+            "%s: %s of %s calls failed. Redirects: %s. Client errors (4xx): %s. Over 1 s: %s. Still waiting: %s.";
     private static final String NOT_CALLED =
             "No caller has reported a call to %s, so the tests may have reached the shared code. A caller can lose the mark on another thread. Run the direct caller in the lane too, because an instance in a lane marks all its calls. If that caller is the front service, test through its link, and do not name it in this check.";
     private static final String TOO_YOUNG =
@@ -44,7 +44,7 @@ record LaneCheck(String lane, List<String> services, Instant since) {
     Answer run(ClusterClient cluster, ClusterView view) throws InterruptedException {
         List<Address> callers =
                 view.members().stream()
-                        .filter(it -> CallSurvey.mayRun(it, view.catalog()))
+                        .filter(it -> MemberSample.mayRun(it, view.catalog()))
                         .filter(it -> it.lane().map(lane::equals).orElse(true))
                         .map(it -> it.id().address())
                         .toList();
@@ -84,7 +84,8 @@ record LaneCheck(String lane, List<String> services, Instant since) {
     }
 
     /**
-     * Declined and slow calls pass, but are shown because a fallback method may have hidden them.
+     * Redirects, client errors and slow calls pass, but are shown because a fallback method may
+     * have hidden them.
      */
     private static String describe(String name, CallCounts sum) {
         return sum.calls() + sum.waiting() == 0
@@ -93,8 +94,10 @@ record LaneCheck(String lane, List<String> services, Instant since) {
                         name,
                         sum.errors(),
                         sum.calls(),
-                        sum.declined(),
-                        sum.over1s(),
+                        sum.redirects(),
+                        sum.clientErrors(),
+                        Math.round(
+                                sum.slowerThan(CallCounts.binOf(Duration.ofSeconds(1).toNanos()))),
                         sum.waiting());
     }
 

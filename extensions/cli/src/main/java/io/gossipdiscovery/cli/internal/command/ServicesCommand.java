@@ -9,13 +9,15 @@ import io.gossipdiscovery.cli.internal.ClusterDiagnosis;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.RecentlyTerminatedInstances;
 import io.gossipdiscovery.cli.internal.Table;
+import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
 import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.internal.catalog.Router;
-import io.gossipdiscovery.internal.report.CallGraph;
-import io.gossipdiscovery.internal.report.CallGraph.Figures;
-import io.gossipdiscovery.internal.report.CatalogProblems;
 import io.gossipdiscovery.internal.report.Sentences;
-import io.gossipdiscovery.internal.report.TerminatedInstance;
+import io.gossipdiscovery.internal.report.diagnosis.CatalogProblems;
+import io.gossipdiscovery.internal.report.history.TerminatedInstance;
+import io.gossipdiscovery.internal.report.metrics.CallGraph;
+import io.gossipdiscovery.internal.report.metrics.CallGraph.Metrics;
+import io.gossipdiscovery.internal.report.metrics.CallGraph.ServiceMetrics;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.ServiceLane;
@@ -85,7 +87,7 @@ final class ServicesCommand extends ClusterCommand {
      * Lists the services that run, or recently ran, in the local site. Instances of other sites are
      * omitted.
      *
-     * @param graph the source of the figures of each service, or null to leave them out
+     * @param graph the source of the metrics of each service, or null to leave them out
      */
     static Answer listAll(
             Catalog catalog,
@@ -131,48 +133,65 @@ final class ServicesCommand extends ClusterCommand {
         List<String> text = new ArrayList<>(table.text());
         if (graph != null && !rows.isEmpty()) {
             text.add("");
-            text.addAll(addFigures(rows, graph).text());
+            text.addAll(addMetrics(rows, graph).text());
         }
         return new Answer(true, rows, text);
     }
 
     /**
-     * Adds the figures of its service to the JSON of each instance, and returns them as a table.
+     * Adds the metrics of its service to the JSON of each instance, and returns them as a table.
      */
-    private static Table addFigures(List<Map<String, Object>> instances, CallGraph graph) {
-        Map<String, Figures> measured = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        graph.services().forEach(it -> measured.put(it.service(), it.lastMinute()));
-        measured.values().removeIf(it -> it.calls() + it.waiting() == 0);
-        Table table = new Table("service", "last minute", "failed", "declined", "duration");
+    private static Table addMetrics(List<Map<String, Object>> instances, CallGraph graph) {
+        Map<String, ServiceMetrics> measured = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        graph.services().forEach(it -> measured.put(it.service(), it));
+        Table table = metricsTable();
         Set<String> listed = new HashSet<>();
         for (Map<String, Object> instance : instances) {
             String name = String.valueOf(instance.get("service"));
-            Figures it = measured.get(name);
+            ServiceMetrics it = measured.get(name);
             instance.put("sampled", graph.asked() < graph.members());
             if (it != null) {
-                instance.put("lastMinute", it);
+                instance.put("lastMinute", it.lastMinute());
+                instance.put("versions", it.versions());
             }
             if (listed.add(name)) {
-                addRow(table, name, it);
+                addRow(table, name, it == null ? Metrics.NONE : it.lastMinute());
+                if (it != null && it.versions().size() > 1) {
+                    it.versions()
+                            .forEach(
+                                    version ->
+                                            addRow(
+                                                    table,
+                                                    name
+                                                            + " "
+                                                            + (version.name().isEmpty()
+                                                                    ? "(no version)"
+                                                                    : version.name()),
+                                                    version.lastMinute()));
+                }
             }
         }
         return table;
     }
 
-    private static void addRow(Table table, String service, @Nullable Figures it) {
-        if (it == null) {
-            table.add(service, "no measured calls", "", "", "");
+    static Table metricsTable() {
+        return new Table("service", "request rate", "error rate", "4xx", "p95 latency");
+    }
+
+    static void addRow(Table table, String name, Metrics it) {
+        if (it.calls() + it.waiting() == 0) {
+            table.add(name, "none measured", "", "", "");
             return;
         }
         LongFunction<String> share =
                 part -> it.calls() == 0 ? "-" : Sentences.percentage(part, it.calls());
-        String rate = String.format(Locale.ROOT, "%.2f calls/s", 1.0 * it.calls() / it.seconds());
+        String rate = String.format(Locale.ROOT, "%.2f/s", 1.0 * it.calls() / it.seconds());
         table.add(
-                service,
+                name,
                 rate,
-                share.apply(it.failures()),
-                share.apply(it.declined()),
-                CallsCommand.duration(it));
+                share.apply(it.errors()),
+                share.apply(it.clientErrors()),
+                CallsCommand.latency(it));
     }
 
     /**

@@ -3,9 +3,10 @@ package io.gossipdiscovery.cli.internal.command;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.Table;
-import io.gossipdiscovery.internal.report.NodeReport;
-import io.gossipdiscovery.internal.report.ReadOnlyRequest;
-import io.gossipdiscovery.internal.report.SettingsComparison;
+import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
+import io.gossipdiscovery.internal.report.answers.NodeReport;
+import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.answers.SettingsComparison;
 import io.gossipdiscovery.model.Address;
 
 import picocli.CommandLine.Command;

@@ -5,10 +5,11 @@ import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.RecentlyTerminatedInstances;
+import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
 import io.gossipdiscovery.internal.catalog.Router;
-import io.gossipdiscovery.internal.report.NodeSelections;
-import io.gossipdiscovery.internal.report.ReadOnlyRequest;
 import io.gossipdiscovery.internal.report.Sentences;
+import io.gossipdiscovery.internal.report.answers.NodeSelections;
+import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.ServiceLane;
 

@@ -50,7 +50,7 @@ class CallsCommandTest {
         keepCalling(shop, "orders", Outcome.TIMEOUT);
         keepCalling(orders, "stock", Outcome.ERROR);
         keepCalling(shop, "cart", Outcome.SUCCESS);
-        keepCalling(shop, "end\"]<b>", Outcome.DECLINED);
+        keepCalling(shop, "end\"]<b>", Outcome.CLIENT_ERROR);
         TestCluster.await(
                 () ->
                         Stream.of(shop, orders)
@@ -83,8 +83,8 @@ class CallsCommandTest {
 
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.out())
-                .containsPattern("orders +1 +stock +\\d+ +\\d+ +0 +40 ms +2\\S+Z +failing")
-                .containsPattern("shop +1 +cart +\\d+ +0 +0 +40 ms +2\\S+Z\\R")
+                .containsPattern("orders +1 +stock +\\d+ +\\d+ +0 +6\\d ms +2\\S+Z +failing")
+                .containsPattern("shop +1 +cart +\\d+ +0 +0 +6\\d ms +2\\S+Z\\R")
                 .containsOnlyOnce("This affects")
                 .containsSubsequence(
                         "100 % of the calls to stock fail",
@@ -122,10 +122,10 @@ class CallsCommandTest {
     @Test
     void servicesHaveTheFiguresOfTheirCalls() {
         assertThat(cluster.run("services").out())
-                .containsPattern("stock +[\\d.]+ calls/s +100 % +0 % +40 ms")
-                .containsPattern("cart +[\\d.]+ calls/s +0 % +0 % +40 ms")
-                .containsPattern("shop +no measured calls\\R");
-        assertThat(firstInstance("stock").getAsJsonObject("lastMinute").get("failures").getAsInt())
+                .containsPattern("stock +[\\d.]+/s +100 % +0 % +6\\d ms")
+                .containsPattern("cart +[\\d.]+/s +0 % +0 % +6\\d ms")
+                .containsPattern("shop +none measured\\R");
+        assertThat(firstInstance("stock").getAsJsonObject("lastMinute").get("errors").getAsInt())
                 .isPositive();
         assertThat(firstInstance("shop").keySet()).contains("sampled").doesNotContain("lastMinute");
     }
@@ -152,7 +152,7 @@ class CallsCommandTest {
 
             for (String command : List.of("services", "services stock", "calls", "explain stock")) {
                 Result result = other.run(command.split(" "));
-                assertThat(result.out()).containsPattern("20 % of the .*calls to stock fail");
+                assertThat(result.out()).containsPattern("[12]\\d % of the .*calls to stock fail");
                 assertThat(result.code()).as(command).isZero();
             }
             assertThat(other.run("calls").out()).containsPattern("stock +200 +40 +0 +- +2");

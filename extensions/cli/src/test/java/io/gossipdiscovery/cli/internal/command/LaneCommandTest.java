@@ -8,7 +8,7 @@ import io.gossipdiscovery.internal.balancer.CallWindow;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.report.CallReport;
+import io.gossipdiscovery.internal.report.metrics.CallReport;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.transport.encryption.LaneMark;
 import io.gossipdiscovery.model.Instance;
@@ -78,9 +78,12 @@ class LaneCommandTest {
 
     @Test
     void eachNamedServiceNeedsACallAndNoCallMayFail() {
-        call(balancerOf(shared), Outcome.DECLINED, 0);
+        call(balancerOf(shared), Outcome.CLIENT_ERROR, 0);
 
-        awaitCheck("ORDERS", 0, "0 of 1 calls failed. Declined (3xx or 4xx): 1. Over 1 s: 0.");
+        awaitCheck(
+                "ORDERS",
+                0,
+                "0 of 1 calls failed. Redirects: 0. Client errors (4xx): 1. Over 1 s: 0.");
         awaitCheck("stock orders", 1, "0 of 1 calls failed");
 
         call(balancerOf(inLane), Outcome.ERROR, 0);

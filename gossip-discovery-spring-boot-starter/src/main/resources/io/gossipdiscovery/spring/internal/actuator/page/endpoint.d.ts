@@ -19,7 +19,7 @@ export interface CallGraph {
     missing: Missing[];
     since: Instant;
     edges: Edge[];
-    services: ServiceCalls[];
+    services: ServiceMetrics[];
 }
 
 export type Cause =
@@ -32,9 +32,9 @@ export type Cause =
 export interface Chart {
     start: Instant;
     calls: number[];
-    failures: number[];
-    declined: number[];
-    millis: number[];
+    errors: number[];
+    clientErrors: number[];
+    p95Millis: number[];
 }
 
 export interface ClusterDescriptor {
@@ -74,7 +74,7 @@ export interface Edge {
     service: string;
     members: number;
     failing: boolean;
-    lastMinute: Figures;
+    lastMinute: Metrics;
     lastCall: Instant;
     faults: FaultyInstance[];
 }
@@ -147,15 +147,6 @@ export interface FaultyInstance {
     why: string;
 }
 
-export interface Figures {
-    calls: number;
-    seconds: number;
-    failures: number;
-    declined: number;
-    waiting: number;
-    millis: number;
-}
-
 export interface FiguresDescriptor {
     service: string;
     id: string;
@@ -164,7 +155,7 @@ export interface FiguresDescriptor {
     millis?: number;
     running: number;
     ended: number;
-    failed: number;
+    errors: number;
     state: FiguresState;
     why?: string;
 }
@@ -298,6 +289,18 @@ export type MemberStatus =
     | 'DEAD'
     | 'LEFT';
 
+export interface Metrics {
+    calls: number;
+    seconds: number;
+    errors: number;
+    clientErrors: number;
+    redirects: number;
+    waiting: number;
+    p50Millis: number;
+    p95Millis: number;
+    p99Millis: number;
+}
+
 export interface Minutes {
     localHealth: number[];
     roundTripMicros: number[];
@@ -316,7 +319,7 @@ export interface Missing {
 export interface Problem {
     kind: ProblemKind;
     subject: string;
-    affectsCalls: boolean;
+    severity: Severity;
     summary: string;
     detail: string;
     since?: Instant;
@@ -329,7 +332,9 @@ export type ProblemKind =
     | 'NODE_IMPAIRED'
     | 'CALLER_FAILS'
     | 'CALLS_FAIL'
-    | 'CALLS_DECLINED'
+    | 'INSTANCES_FAIL'
+    | 'CLIENT_ERRORS'
+    | 'REDIRECTS'
     | 'CALLS_SLOW'
     | 'FAILOVER'
     | 'FALLBACK'
@@ -386,11 +391,9 @@ export interface SelfDescriptor {
     minutes: Minutes;
 }
 
-export interface ServiceCalls {
-    service: string;
-    lastMinute: Figures;
-    completeSince: Instant;
-    chart: Chart;
+export interface ServedMetrics {
+    name: string;
+    lastMinute: Metrics;
 }
 
 export interface ServiceDescriptor {
@@ -404,6 +407,17 @@ export interface ServiceDescriptor {
     similar: string[];
     failover?: FailoverDescriptor;
     remote?: InstanceDescriptor[];
+}
+
+export interface ServiceMetrics {
+    service: string;
+    source: Source;
+    failing: boolean;
+    lastMinute: Metrics;
+    completeSince: Instant;
+    chart: Chart;
+    versions: ServedMetrics[];
+    instances: ServedMetrics[];
 }
 
 export type ServiceState =
@@ -423,6 +437,10 @@ export interface SettingsComparison {
     differences: Difference[];
 }
 
+export type Severity =
+    | 'WARNING'
+    | 'CRITICAL';
+
 export interface SiteDescriptor {
     name: string;
     state: State;
@@ -441,6 +459,10 @@ export interface SitesDescriptor {
     others: SiteDescriptor[];
     failovers: Record<string, FailoverDescriptor>;
 }
+
+export type Source =
+    | 'CALLERS'
+    | 'INSTANCES';
 
 export type State =
     | 'LINKED'

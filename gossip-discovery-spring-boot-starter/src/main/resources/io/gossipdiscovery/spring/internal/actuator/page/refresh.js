@@ -80,7 +80,7 @@ function receive(answer) {
     const hasOtherFaults = faultsVersion(callGraph) !== faultsVersion(page.report?.callGraph);
     const cluster = answer.members || hasOtherFaults || page.cluster?.hasNewcomers ? readCluster(report) : page.cluster;
     if (cluster) {
-        setCalls(cluster, answer.calls);
+        setCalls(cluster, report);
     }
     change({ report, cluster, receivedAt: performance.now(), failedSince: undefined, failure: '' });
 }

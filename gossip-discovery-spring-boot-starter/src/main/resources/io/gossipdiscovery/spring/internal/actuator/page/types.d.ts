@@ -27,19 +27,14 @@ export interface Instance extends Omit<json.InstanceDescriptor, 'since' | 'state
     started: number;
     since?: number;
     isLatest: boolean; // whether it has the latest version of its service
-    calls?: OwnCalls; // if this application calls its service
+    served?: json.Metrics & { share: number }; // if it has reported requests; the share is that of its service's
+    calls?: json.FiguresDescriptor; // if this application calls its service
     faults: ReportedFault[]; // what its callers in the whole cluster report
     text?: string; // what the search looks at
 }
 
 export interface ReportedFault extends json.FaultyInstance {
     caller: string;
-}
-
-/** The calls of this application to one instance. */
-export interface OwnCalls extends json.FiguresDescriptor {
-    caller: string;
-    isHandful: boolean; // whether its service has had too few calls for a percentage
 }
 
 /** A service without a running instance. */

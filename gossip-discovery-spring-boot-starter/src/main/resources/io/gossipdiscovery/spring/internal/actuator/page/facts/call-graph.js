@@ -2,11 +2,11 @@
 
 import { clock, countOf, duration, exactDuration, HOUR, listOf, SECOND } from './text.js';
 
-/** @import { CallGraph, Edge, Gap } from '../endpoint.js' */
+/** @import { CallGraph, Edge, Gap, Metrics, Problem } from '../endpoint.js' */
 /** @import { Instance, Report, ReportedFault } from '../types.js' */
 
 /** Fewer calls are given as numbers, because a percentage of them would mislead. */
-export const MIN_CALLS_FOR_PERCENTAGE = 20;
+const MIN_CALLS_FOR_PERCENTAGE = 20;
 
 /** @type {Record<Gap, string>} */
 const GAPS = {
@@ -70,14 +70,14 @@ export function faultsText({ faults }) {
 }
 
 /**
- * Returns the figures of an arrow, such as ["12/s, 40 ms", "3 % failed"].
+ * Returns the figures of an arrow, such as ["12/s, p95 40 ms", "3 % errors"].
  *
  * @param {Edge} edge
  * @param {number} now
  */
-export function edgeFigures({ lastMinute: { calls, seconds, failures, waiting, millis }, lastCall }, now) {
-    const load = calls ? [rateText(calls / seconds), meanText(millis)] : [`last call ${duration(now - Date.parse(lastCall))} ago`];
-    const outcome = [calls && `${shareText(failures, calls)} failed`, waiting && `${waiting} waiting`];
+export function edgeFigures({ lastMinute: { calls, seconds, errors, waiting, p95Millis }, lastCall }, now) {
+    const load = calls ? [rateText(calls / seconds), p95Text(p95Millis)] : [`last call ${duration(now - Date.parse(lastCall))} ago`];
+    const outcome = [calls && errorsText(errors, calls), waiting && `${waiting} waiting`];
     return [load, outcome].map(parts => parts.filter(Boolean).join(', '));
 }
 
@@ -95,27 +95,35 @@ export function callsTo({ callGraph }, service) {
  * @param {Report} report
  * @param {string} service
  */
-export function colorOf({ diagnosis, callGraph }, service) {
-    const edge = callGraph?.edges.find(it => it.failing && isSameName(it.service, service));
+export function colorOf(report, service) {
+    const { diagnosis } = report;
+    const isFailing = callsTo(report, service)?.failing;
+    /** @param {string[]} names */
+    const hasService = names => names.some(name => isSameName(name, service));
     const problem =
-        diagnosis.find(it => it.affected.length && it.services.some(name => isSameName(name, service))) ??
+        diagnosis.find(it => isAboutCalls(it) && hasService(it.services)) ??
         // A problem names only the deepest service of a chain.
-        (edge && diagnosis.find(it => it.affected.includes(edge.caller)));
-    return problem?.affectsCalls ? 'danger' : problem || edge ? 'caution' : '';
+        diagnosis.find(it => isFailing && hasService(it.affected));
+    return problem?.severity === 'CRITICAL' ? 'danger' : problem || isFailing ? 'caution' : '';
+}
+
+/** @param {Problem} problem */
+export function isAboutCalls({ kind, affected }) {
+    return affected.length > 0 || ['CALLS_FAIL', 'INSTANCES_FAIL', 'CLIENT_ERRORS', 'CALLS_SLOW'].includes(kind);
 }
 
 /**
- * Returns a sentence such as "None of 1,240 calls failed in the last minute." Lanes do not count.
+ * Returns a sentence such as "None of 1,240 requests failed in the last minute." Lanes do not count.
  *
  * @param {CallGraph} [graph]
  */
 export function measuredText(graph) {
     const all = graph?.services.filter(it => !it.service.includes('@')) ?? [];
-    /** @param {'calls' | 'failures'} name */
+    /** @param {'calls' | 'errors'} name */
     const sum = name => all.reduce((total, it) => total + it.lastMinute[name], 0);
-    const calls = countOf(sum('calls'), graph && graph.asked < graph.members ? 'sampled call' : 'call');
-    const failed = sum('failures') ? sum('failures').toLocaleString('en') : 'None';
-    return `${sum('calls') ? `${failed} of ${calls} failed` : 'No calls were measured'} in the last minute.`;
+    const calls = `${graph && graph.asked < graph.members ? 'about ' : ''}${countOf(sum('calls'), 'request')}`;
+    const failed = sum('errors') ? sum('errors').toLocaleString('en') : 'None';
+    return `${sum('calls') ? `${failed} of ${calls} failed` : 'No requests were measured'} in the last minute.`;
 }
 
 /** @param {number} perSecond */
@@ -124,9 +132,48 @@ export function rateText(perSecond) {
     return perSecond < 1 ? `${Math.round(perSecond * 60)}/min` : `${perSecond.toLocaleString('en', digits)}/s`;
 }
 
-/** @param {number} millis zero if the duration is unknown */
-export function meanText(millis) {
+/** @param {number} millis zero if the latency is unknown */
+export function latencyText(millis) {
     return millis >= SECOND ? exactDuration(millis) : millis ? `${millis} ms` : '';
+}
+
+/** @param {number} millis zero if the latency is unknown */
+export function p95Text(millis) {
+    return millis ? `p95\u00a0${latencyText(millis).replace(' ', '\u00a0')}` : '';
+}
+
+/**
+ * Returns "no errors", "2 of 7 failed" or "24 % errors".
+ *
+ * @param {number} errors
+ * @param {number} calls
+ */
+export function errorsText(errors, calls) {
+    return errors ? `${shareText(errors, calls)} ${calls < MIN_CALLS_FOR_PERCENTAGE ? 'failed' : 'errors'}` : 'no errors';
+}
+
+/**
+ * Returns what a row shows beside its columns, such as ["27 % client errors", "3 waiting"].
+ *
+ * @param {Metrics} metrics
+ */
+export function notesOf({ calls, clientErrors, redirects, waiting }) {
+    return [
+        clientErrors && `${shareText(clientErrors, calls)} client errors`,
+        redirects && `${shareText(redirects, calls)} redirects`,
+        waiting && `${waiting} waiting`,
+    ].filter(Boolean);
+}
+
+/**
+ * Returns a text such as "12/s, no errors, p95 40 ms".
+ *
+ * @param {Metrics} metrics
+ */
+export function metricsText(metrics) {
+    const { calls, seconds, errors, p95Millis } = metrics;
+    const ended = calls ? [rateText(calls / seconds), errorsText(errors, calls), p95Text(p95Millis)] : ['nothing in the last minute'];
+    return [...ended, ...notesOf(metrics)].filter(Boolean).join(', ');
 }
 
 /**
@@ -181,5 +228,5 @@ export function gapsText({ missing }) {
  */
 export function sampleText({ asked, members }) {
     const sample = `${asked} of ${countOf(members, 'member')}`;
-    return asked < members ? `The figures count a sample of ${sample}, spread evenly over the applications.` : '';
+    return asked < members ? `The metrics are estimated from a sample of ${sample}.` : '';
 }

@@ -1,41 +1,40 @@
-/* What this application has seen of its own calls to an instance. */
+/* What an instance has served, and what this application has seen of its own calls to it. */
 
-import { meanText, MIN_CALLS_FOR_PERCENTAGE, percentage } from './call-graph.js';
-import { capitalize, countOf } from './text.js';
+import { metricsText } from './call-graph.js';
+import { capitalize } from './text.js';
 
-/** @import { FiguresDescriptor } from '../endpoint.js' */
-/** @import { Cluster, Instance, OwnCalls } from '../types.js' */
+/** @import { Cluster, Instance, Report } from '../types.js' */
 
 /**
- * Attaches the latest call statistics to the instances. Every response contains them, even if nothing else has changed.
+ * Attaches the latest metrics to the instances. Every response contains them, even if nothing else has changed.
  *
  * @param {Cluster} cluster
- * @param {FiguresDescriptor[]} calls
+ * @param {Report} report
  */
-export function setCalls({ instances, self }, calls) {
-    const caller = self.services[0] ?? 'this node';
-    /** @type {Map<string, OwnCalls>} */
-    const byKey = new Map();
-    for (const all of Map.groupBy(calls, it => it.service).values()) {
-        const isHandful = all.reduce((sum, it) => sum + it.ended, 0) < MIN_CALLS_FOR_PERCENTAGE;
-        all.forEach(it => byKey.set(`${it.service}/${it.id}/${it.node}`.toLowerCase(), { ...it, caller, isHandful }));
+export function setCalls({ instances }, { calls, callGraph }) {
+    const own = new Map(calls.map(it => [`${it.service}/${it.id}/${it.node}`.toLowerCase(), it]));
+    /** @type {Map<string, Instance['served']>} */
+    const served = new Map();
+    for (const { service, instances: measured } of callGraph?.services ?? []) {
+        const total = measured.reduce((sum, it) => sum + it.lastMinute.calls / it.lastMinute.seconds, 0);
+        for (const { name, lastMinute } of measured) {
+            const share = total && lastMinute.calls / lastMinute.seconds / total;
+            served.set(`${service}/${name}`.toLowerCase(), { ...lastMinute, share });
+        }
     }
-    instances.forEach(it => (it.calls = byKey.get(it.key.toLowerCase())));
+    for (const it of instances) {
+        it.calls = own.get(it.key.toLowerCase());
+        it.served = it.registrar ? undefined : served.get(`${it.service}/${it.node}`.toLowerCase());
+    }
 }
 
 /**
- * Returns a text such as "gets 33 % of the calls from shop, 40 ms, 2 of 20 failed".
+ * Returns a text such as "served 12/s, no errors, p95 40 ms".
  *
- * @param {OwnCalls} calls
+ * @param {Instance} it
  */
-export function callsText({ caller, isHandful, share, millis, running, ended, failed }) {
-    return [
-        isHandful ? `${countOf(ended, 'call')} from ${caller}` : `gets ${percentage(share)} of the calls from ${caller}`,
-        // The duration is that of successful calls, so it would hide that most calls time out.
-        2 * failed <= ended && meanText(millis ?? 0),
-        ended && (failed ? `${failed} of ${ended} failed` : '0 failed'),
-        running && `${running} running`,
-    ].filter(Boolean).join(', ');
+export function servedText({ served }) {
+    return served ? `served ${metricsText(served)}` : 'no requests measured';
 }
 
 /**

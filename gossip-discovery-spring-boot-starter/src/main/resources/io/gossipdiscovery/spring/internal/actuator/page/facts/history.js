@@ -77,7 +77,7 @@ export function listEntries(cluster, found, rollouts, problems, now) {
         // Current ejections are already shown in the section "Not called now".
         .filter(event => event.kind !== 'EJECTED' || !ejected.has(event.member ?? ''))
         // The headline or the section "Problems" tells an outage while it lasts.
-        .filter(event => event.kind !== 'CALLS_FAILED' || !problemsOf(problems, [event.service ?? '']).some(it => it.affectsCalls))
+        .filter(event => event.kind !== 'CALLS_FAILED' || !problemsOf(problems, [event.service ?? '']).some(it => it.severity === 'CRITICAL'))
         .filter(event => !rollouts.some(rollout => belongsTo(event, rollout)));
     return [
         ...groupEvents(events).map(group => describeEvents(group, cluster)),

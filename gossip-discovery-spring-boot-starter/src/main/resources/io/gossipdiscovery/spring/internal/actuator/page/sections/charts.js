@@ -1,11 +1,11 @@
 /* The calls to a service as figures and charts: small in its row, and large in its panel. */
 
-import { callsTo, colorOf, isSameName, meanText, percentage, rateText, shareText } from '../facts/call-graph.js';
+import { callsTo, colorOf, errorsText, isSameName, latencyText, metricsText, notesOf, p95Text, percentage, rateText, shareText } from '../facts/call-graph.js';
 import { findRollouts } from '../facts/rollouts.js';
 import { clock, MINUTE, SECOND } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 
-/** @import { CallGraph, ServiceCalls } from '../endpoint.js' */
+/** @import { CallGraph, ServiceMetrics } from '../endpoint.js' */
 /** @import { Instance, Report, View } from '../types.js' */
 
 const STEP = 30 * SECOND;
@@ -21,22 +21,24 @@ const MIN_TOP_SHARE = 0.1;
 export function drawCallsTo(report, service) {
     const it = callsTo(report, service);
     if (!it || !report.callGraph) {
-        return service && html`<div class="traffic"><span class="none">no calls measured</span></div>`;
+        return service && html`<div class="traffic"><span class="none">no requests measured</span></div>`;
     }
-    const { calls, seconds, failures, declined, waiting, millis } = it.lastMinute;
+    const { calls, seconds, errors, waiting, p95Millis } = it.lastMinute;
     const { rates, failed, incomplete } = readChart(it, report.callGraph);
     const color = colorOf(report, service);
-    const notes = [waiting && `${waiting} waiting`, color && declined && `${shareText(declined, calls)} declined`].filter(Boolean);
+    const notes = notesOf(it.lastMinute);
     return html`
         <div class="traffic ${color}" data-service=${service}>
             ${drawBars(rates, Math.max(...rates), incomplete, rates.map((rate, i) => rate * failed[i]))}
             <span>${drawSeverity(color)}</span>
             ${calls > 0 && html`
                 <span>${rateText(calls / seconds)}</span>
-                <span>${shareText(failures, calls)} failed</span>
-                <span>${meanText(millis)}</span>`}
-            ${!calls && html`<span class="wide">${waiting ? 'none ended' : 'no call'} in the last minute</span>`}
+                <span>${errorsText(errors, calls)}</span>
+                <span>${p95Text(p95Millis)}</span>`}
+            ${!calls && html`<span class="wide">${waiting ? 'none ended' : 'no request'} in the last minute</span>`}
             ${notes.length > 0 && html`<span class="wide">${notes.join(', ')}</span>`}
+            ${it.versions.length > 1 && it.versions.map(({ name, lastMinute }) => html`
+                <span class="of-version"><b>${name || 'no version'}</b> ${metricsText(lastMinute)}</span>`)}
         </div>`;
 }
 
@@ -53,9 +55,10 @@ export function drawSeverity(color) {
 export function drawCharts(view, graph, instances) {
     const it = callsTo(view.report, view.service);
     if (!it) {
-        return html`<p class="soft note">No calls to it have been measured.</p>`;
+        return html`<p class="soft note">No requests to it have been measured.</p>`;
     }
-    const { calls, seconds, failures, declined, waiting, millis } = it.lastMinute;
+    const { calls, seconds, errors, clientErrors, waiting, p50Millis, p95Millis, p99Millis } = it.lastMinute;
+    const isServed = it.source === 'INSTANCES';
     const chart = readChart(it, graph);
     const { start, rates, failed, incomplete } = chart;
     /** @param {number} time */
@@ -76,18 +79,22 @@ export function drawCharts(view, graph, instances) {
     };
     return html`
         <div class="charts">
-            ${drawChart('Calls', `${rateText(calls / seconds)}${waiting ? `, ${waiting} waiting` : ''}`, rates, rateText)}
-            ${drawChart('Failed', shareText(failures, calls), failed, percentage, MIN_TOP_SHARE)}
-            ${drawChart('Declined', shareText(declined, calls), chart.declined, percentage, MIN_TOP_SHARE)}
-            ${drawChart('Mean duration', meanText(millis), it.chart.millis, meanText)}
+            ${drawChart('Request rate', `${rateText(calls / seconds)}${waiting ? `, ${waiting} waiting` : ''}`, rates, rateText)}
+            ${drawChart('Error rate', shareText(errors, calls), failed, percentage, MIN_TOP_SHARE)}
+            ${drawChart('Client errors (4xx)', shareText(clientErrors, calls), chart.clientErrors, percentage, MIN_TOP_SHARE)}
+            ${drawChart('Latency (p95)', latencyText(p95Millis), it.chart.p95Millis, latencyText)}
             <div class="times">
                 ${ticks.map(at => html`<span class="tick" style=${place(at)}>${clock(at)}</span>`)}
                 ${marks.map(({ at, shape }) => html`<span class="mark" style=${place(at)}>${drawShape(shape)}</span>`)}
             </div>
+            <p class="soft">
+                Counted by its ${isServed ? 'instances' : 'callers'}.
+                ${p95Millis > 0 && ` Estimated latency: p50 ${latencyText(p50Millis)}, p95 ${latencyText(p95Millis)}, p99 ${latencyText(p99Millis)}.`}
+            </p>
             ${marks.slice(-3).map(({ at, shape, text }) => html`<p>${drawShape(shape)} ${clock(at)} ${text}</p>`)}
             ${incomplete > 0 && html`
                 <p class="soft">
-                    A caller started at ${clock(Date.parse(it.completeSince))}, so the shaded part may lack calls.
+                    ${isServed ? 'An instance' : 'A caller'} started at ${clock(Date.parse(it.completeSince))}, so the shaded part may lack requests.
                 </p>`}
         </div>`;
 }
@@ -109,7 +116,7 @@ function listMarks({ cluster, service, now }, instances) {
 /**
  * Turns counts into calls a second and shares. `incomplete` is the number of steps whose rate may lack calls.
  *
- * @param {ServiceCalls} service
+ * @param {ServiceMetrics} service
  * @param {CallGraph} graph
  */
 function readChart({ chart, completeSince }, { time }) {
@@ -124,8 +131,8 @@ function readChart({ chart, completeSince }, { time }) {
     return {
         start,
         rates: calls.map((count, i) => (i < last ? count / STEP : count && latest) * SECOND),
-        failed: shares(chart.failures),
-        declined: shares(chart.declined),
+        failed: shares(chart.errors),
+        clientErrors: shares(chart.clientErrors),
         incomplete: early < last ? early : calls.length,
     };
 }

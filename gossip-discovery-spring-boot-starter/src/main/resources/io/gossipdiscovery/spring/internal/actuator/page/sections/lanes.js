@@ -51,8 +51,8 @@ export function drawLanes(report, lanes, limit = MAX_LANES) {
  * @param {LaneDescriptor} lane
  */
 function drawLane(report, lane) {
-    const { calls = 0, failures = 0 } = callsTo(report, laneName(lane))?.lastMinute ?? {};
-    const figures = calls > 0 && `, ${failures.toLocaleString('en')} of ${countOf(calls, 'call')} failed`;
+    const { calls = 0, errors = 0 } = callsTo(report, laneName(lane))?.lastMinute ?? {};
+    const figures = calls > 0 && `, ${errors.toLocaleString('en')} of ${countOf(calls, 'call')} failed`;
     const usable = lane.instances.filter(it => it.callable);
     const [first] = usable.length ? usable : lane.instances;
     const { shape, label } = STATES[/** @type {ShownState} */ (first.state)];

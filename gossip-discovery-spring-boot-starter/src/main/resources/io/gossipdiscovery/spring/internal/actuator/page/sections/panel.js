@@ -1,7 +1,7 @@
 /* The panel on the right, which explains one instance. */
 
 import { pageOf, whereToLook, whoIsAffected } from '../facts/advice.js';
-import { callsText } from '../facts/calls.js';
+import { servedText } from '../facts/calls.js';
 import { describeDetection, findPhases, sinceLastRecovery } from '../facts/detection.js';
 import { eventText } from '../facts/history.js';
 import { registrarText, reasonText, shapeOf, STATES, stateText } from '../facts/states.js';
@@ -128,7 +128,7 @@ function listFacts(it, now) {
         ['Address', it.service && it.endpoint],
         [it.registrar ? 'Registered by' : 'Node', it.node],
         ['Version', it.version],
-        ['Our calls', it.calls ? callsText(it.calls) : ''],
+        ['Requests', it.state === 'DEAD' ? '' : servedText(it)],
         ['Zone', [it.region, it.zone].filter(Boolean).join(', ')],
         ['Started', it.registrar ? '' : `${duration(now - it.started)} ago`],
         ['Its view', it.registrar ? '' : (pageOf(it) ?? '')],

@@ -30,7 +30,7 @@ export function findSentence(view) {
     // A service may lack a fallback on purpose, which must not occupy the headline for ever.
     const first = view.problems.find(it => it.kind !== 'FALLBACK_UNREACHABLE');
     // A search answers its own question, unless the problem is urgent or there is nothing else to say.
-    const isTold = first && (!view.query || first.affectsCalls || !view.instances.length);
+    const isTold = first && (!view.query || first.severity === 'CRITICAL' || !view.instances.length);
     return (
         noConnection(view) ??
         (isTold ? problemSentence(first, view.cluster) : undefined) ??

@@ -1,7 +1,7 @@
 /* Up to 12 instances: a column for each service, with address, version and age of its instances. */
 
 import { absentState } from '../facts/absent.js';
-import { callsText } from '../facts/calls.js';
+import { servedText } from '../facts/calls.js';
 import { failoverState } from '../facts/sites.js';
 import { registrarText, shapeOf, stateText } from '../facts/states.js';
 import { duration } from '../facts/text.js';
@@ -11,7 +11,7 @@ import { drawLanes, lanesOf } from './lanes.js';
 import { inPlaces, tileName } from './tiles.js';
 import { canTry } from './try-it.js';
 
-/** @import { AbsentService, Cluster, Instance, OwnCalls, Row, View } from '../types.js' */
+/** @import { AbsentService, Cluster, Instance, Row, View } from '../types.js' */
 
 /**
  * @param {View} view
@@ -79,19 +79,19 @@ function drawLargeTile({ cluster, now, shown }, it) {
             <button class="tile" data-show=${it.name} data-key=${it.key} aria-label=${tileName(it)}>
                 ${drawShape(shapeOf(it))}
             </button>
-            <span>${text}${it.calls && drawCalls(it.calls)}</span>
+            <span>${text}${it.state !== 'DEAD' && !it.registrar && drawServed(it)}</span>
         </li>`;
 }
 
 /**
- * Draws the instance's share of this application's calls as a bar, and its figures.
+ * Draws the instance's share of its service's requests as a bar, and its metrics.
  *
- * @param {OwnCalls} calls
+ * @param {Instance} it
  */
-function drawCalls(calls) {
+function drawServed(it) {
     return html`
-        <span class="share"><span style=${{ width: `${calls.isHandful ? 0 : calls.share * 100}%` }}></span></span>
-        <small>${callsText(calls)}</small>`;
+        <span class="share"><span style=${{ width: `${(it.served?.share ?? 0) * 100}%` }}></span></span>
+        <small>${servedText(it)}</small>`;
 }
 
 /**

@@ -84,8 +84,8 @@ function drawPicture(view, graph, instances) {
             </div>
         </div>
         <p class="soft note">
-            ${gapsText(graph)} ${sampleText(graph)} Figures cover the last minute, and each attempt counts. A status such as 404
-            counts as declined. Clients of a bridge and calls that bypass the load balancer are not shown.
+            ${gapsText(graph)} ${sampleText(graph)} Metrics cover the last minute, and each attempt counts. Clients of a bridge and
+            calls that bypass the load balancer have no arrow.
         </p>`;
 }
 

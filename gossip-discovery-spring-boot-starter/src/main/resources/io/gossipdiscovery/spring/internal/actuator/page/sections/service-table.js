@@ -57,7 +57,7 @@ export function drawServiceTable(view, rows) {
                 <thead role="rowgroup">
                     <tr role="row">
                         <th role="columnheader"><h2 id="services">Services</h2></th>
-                        <th role="columnheader" class="calls">Calls to it</th>
+                        <th role="columnheader" class="calls">Requests</th>
                         ${headers}
                     </tr>
                 </thead>

@@ -1,7 +1,7 @@
 /* The section "Services". Few instances get a column for each service, more of them a table. */
 
 import { sampleText } from '../facts/call-graph.js';
-import { callsText } from '../facts/calls.js';
+import { servedText } from '../facts/calls.js';
 import { reasonText, stateText } from '../facts/states.js';
 import { compareNames } from '../facts/text.js';
 import { html, memoize } from '../lib/draw.js';
@@ -68,7 +68,7 @@ export function drawTooltip({ cluster, now, hint }) {
         <div id="tooltip" role="tooltip" style=${{ left: `${hint.left}px`, top: `${hint.top}px` }}>
             <b>${it.label}</b>, ${stateText(it, now)}<br />
             ${(it.state !== 'UP' || it.reason) && html`${reasonText([it], now)}<br />`}
-            ${it.calls && html`${callsText(it.calls)}<br />`}
+            ${it.served && html`${servedText(it)}<br />`}
             ${facts.filter(Boolean).join(', ')}
         </div>`;
 }

@@ -1,0 +1,209 @@
+package io.gossipdiscovery.internal.report.answers;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.catalog.Selection;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.internal.catalog.records.InstanceCodec;
+import io.gossipdiscovery.internal.catalog.records.RecordCodec;
+import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.report.answers.ReportedCatalog.Listing;
+import io.gossipdiscovery.internal.swim.message.Codec;
+import io.gossipdiscovery.internal.swim.message.DropReason;
+import io.gossipdiscovery.model.ExternalState;
+import io.gossipdiscovery.routing.Candidate;
+import io.gossipdiscovery.routing.Failover;
+import io.gossipdiscovery.routing.Priority;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * Converts a {@link ReportedCatalog} to and from bytes. An entry can occur in several lists and
+ * selections, so each is sent once, and then referred to by its position.
+ */
+final class CatalogCodec {
+    private static final CatalogEntry ANY_ENTRY =
+            new CatalogEntry(
+                    Codec.ANY_NODE,
+                    InstanceCodec.ANY_INSTANCE,
+                    InstanceState.UNKNOWN,
+                    false,
+                    false,
+                    Optional.empty());
+    private static final Site.Link ANY_LINK =
+            new Site.Link(Codec.ANY_NODE, false, RecordCodec.ANY_LINK);
+
+    private final List<CatalogEntry> entries;
+    private final Map<CatalogEntry, Integer> positions = new HashMap<>();
+
+    private CatalogCodec(List<CatalogEntry> entries) {
+        this.entries = entries;
+        entries.forEach(it -> positions.put(it, positions.size()));
+    }
+
+    static ReportedCatalog readOrWrite(Codec codec, ReportedCatalog catalog) {
+        List<CatalogEntry> distinct =
+                catalog.listings().values().stream().flatMap(Listing::entries).distinct().toList();
+        CatalogCodec table =
+                new CatalogCodec(codec.groups(distinct, ANY_ENTRY, CatalogCodec::entry));
+        Site anySite = new Site(ANY_LINK.report().site(), List.of(ANY_LINK), List.of());
+        return new ReportedCatalog(
+                codec.varint(catalog.version()),
+                names(codec, catalog.services()),
+                List.copyOf(codec.groups(catalog.sites(), anySite, CatalogCodec::site)),
+                Optional.ofNullable(codec.optional(catalog.home().orElse(null), "", codec::name)),
+                map(
+                        codec,
+                        catalog.listings(),
+                        Map.entry("", ReportedCatalog.NONE),
+                        it -> name(codec, it),
+                        it -> codec.group(group -> table.listing(group, it))),
+                codec.isReading() && !codec.hasRemaining()
+                        ? Map.of()
+                        : lanes(codec, catalog.lanes()));
+    }
+
+    private static Map<String, Map<String, List<CatalogEntry>>> lanes(
+            Codec codec, Map<String, Map<String, List<CatalogEntry>>> lanes) {
+        UnaryOperator<Map<String, List<CatalogEntry>>> services =
+                it ->
+                        map(
+                                codec,
+                                it,
+                                Map.entry("", List.of()),
+                                codec::name,
+                                entries -> codec.groups(entries, ANY_ENTRY, CatalogCodec::entry));
+        return map(codec, lanes, Map.entry("", Map.of()), codec::name, services);
+    }
+
+    private static CatalogEntry entry(Codec codec, CatalogEntry entry) {
+        return new CatalogEntry(
+                codec.node(entry.node()),
+                InstanceCodec.readOrWrite(codec, entry.instance()),
+                state(codec, entry.state()),
+                codec.flag(entry.isRegistered()),
+                codec.flag(entry.isAnswering()),
+                Optional.ofNullable(
+                        codec.optional(
+                                entry.external().orElse(null),
+                                new CatalogEntry.External(ExternalState.BESIDE, 0),
+                                it ->
+                                        new CatalogEntry.External(
+                                                codec.constant(it.state(), ExternalState.BESIDE),
+                                                codec.counter(it.version())))));
+    }
+
+    /** A state is sent by name, so that a later release can add one in any position. */
+    private static InstanceState state(Codec codec, InstanceState state) {
+        String name = codec.name(state.name());
+        return Arrays.stream(InstanceState.values())
+                .filter(it -> it.name().equals(name))
+                .findFirst()
+                .orElse(InstanceState.UNKNOWN);
+    }
+
+    private static Site site(Codec codec, Site site) {
+        return new Site(
+                codec.name(site.name()),
+                codec.groups(
+                        site.links(),
+                        ANY_LINK,
+                        (group, it) ->
+                                new Site.Link(
+                                        group.node(it.node()),
+                                        group.flag(it.isReplying()),
+                                        RecordCodec.readOrWrite(group, it.report()))),
+                names(codec, site.services()));
+    }
+
+    private Listing listing(Codec codec, Listing listing) {
+        Selection selection = listing.selection();
+        return new Listing(
+                references(codec, listing.all()),
+                references(codec, listing.remote()),
+                new Selection(
+                        codec.groups(
+                                selection.candidates(),
+                                Candidate.of(ANY_ENTRY, Priority.HEALTHY),
+                                this::candidate),
+                        references(codec, selection.entries()),
+                        reasons(codec, selection.leftOut()),
+                        reasons(codec, selection.remoteLeftOut()),
+                        Optional.ofNullable(
+                                codec.optional(
+                                        selection.failover().orElse(null),
+                                        new Failover(0, Map.of()),
+                                        it -> failover(codec, it))),
+                        codec.flag(selection.isLastResort())));
+    }
+
+    private Candidate<CatalogEntry> candidate(Codec codec, Candidate<CatalogEntry> candidate) {
+        return Router.candidateOf(
+                        reference(codec, candidate.instance()), codec.name(candidate.site()))
+                .withPriority(
+                        codec.constant(candidate.priority(), Priority.LAST_RESORT),
+                        codec.count(candidate.rank()));
+    }
+
+    private Map<CatalogEntry, InstanceState> reasons(
+            Codec codec, Map<CatalogEntry, InstanceState> reasons) {
+        return map(
+                codec,
+                reasons,
+                Map.entry(ANY_ENTRY, InstanceState.UNKNOWN),
+                it -> reference(codec, it),
+                it -> state(codec, it));
+    }
+
+    private static Failover failover(Codec codec, Failover failover) {
+        return new Failover(
+                codec.count(failover.here()),
+                map(
+                        codec,
+                        failover.shares(),
+                        Map.entry("", 0.0),
+                        codec::name,
+                        it -> Double.longBitsToDouble(codec.int64(Double.doubleToLongBits(it)))));
+    }
+
+    private List<CatalogEntry> references(Codec codec, List<CatalogEntry> list) {
+        return List.copyOf(codec.list(list, ANY_ENTRY, it -> reference(codec, it)));
+    }
+
+    private CatalogEntry reference(Codec codec, CatalogEntry entry) {
+        int position = codec.count(positions.getOrDefault(entry, 0));
+        Codec.check(position < entries.size(), DropReason.MALFORMED);
+        return entries.get(position);
+    }
+
+    private static List<String> names(Codec codec, List<String> names) {
+        return List.copyOf(codec.list(names, "", it -> name(codec, it)));
+    }
+
+    /** Reads or writes a name that a caller can look up, which need not be a valid one. */
+    static String name(Codec codec, String name) {
+        return codec.text(name, Limits.PAYLOAD_BYTES);
+    }
+
+    private static <K, V> Map<K, V> map(
+            Codec codec,
+            Map<K, V> map,
+            Map.Entry<K, V> example,
+            UnaryOperator<K> key,
+            UnaryOperator<V> value) {
+        Map<K, V> copy = new LinkedHashMap<>();
+        codec.list(
+                        List.copyOf(map.entrySet()),
+                        example,
+                        it -> Map.entry(key.apply(it.getKey()), value.apply(it.getValue())))
+                .forEach(it -> copy.put(it.getKey(), it.getValue()));
+        return copy;
+    }
+}

@@ -1,0 +1,127 @@
+package io.gossipdiscovery.internal.report.diagnosis;
+
+import static io.gossipdiscovery.internal.report.diagnosis.BadCallRate.NONE;
+import static io.gossipdiscovery.internal.report.diagnosis.BadCallRate.SIGNIFICANT;
+
+import io.gossipdiscovery.internal.report.metrics.MemberCounts;
+import io.gossipdiscovery.internal.report.metrics.MemberGroup;
+import io.gossipdiscovery.model.NodeId;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * An {@link Anomaly} among some of the callers or instances of one service.
+ *
+ * @param affected the members that have had bad calls
+ * @param spared the members whose calls are good meanwhile. If there are none, the anomaly is that
+ *     of the sum of all members
+ */
+record GroupAnomaly<T extends MemberCounts>(Anomaly anomaly, List<T> affected, List<T> spared) {
+
+    /**
+     * Members stand out from others that have an anomaly too if their rate is this many times as
+     * high.
+     */
+    private static final int CLEARLY_WORSE = 5;
+
+    /** Judges the sum of all members. */
+    static <T extends MemberCounts> Optional<GroupAnomaly<T>> ofAll(
+            MemberGroup<T> all, Metric metric) {
+        return Anomaly.among(all, metric).map(it -> of(it, all.members(), List.of()));
+    }
+
+    /**
+     * Finds the parts or members of a group that do clearly worse than the others, which their sum
+     * can hide.
+     *
+     * @param namesMember says whether an anomaly is enough to name a single member of a group
+     */
+    static <T extends MemberCounts> Optional<GroupAnomaly<T>> ofOutliers(
+            MemberGroup<T> all, Metric metric, Predicate<Anomaly> namesMember) {
+        List<T> suspects = new ArrayList<>();
+        List<T> recovered = new ArrayList<>();
+        for (MemberGroup<T> part : all.parts()) {
+            List<T> group = part.members();
+            List<T> single =
+                    group.stream()
+                            .filter(
+                                    it ->
+                                            metric == Metric.ERRORS
+                                                    && group.size() > 1
+                                                    && Anomaly.in(it.series(), it.series(), metric)
+                                                            .filter(namesMember)
+                                                            .isPresent())
+                            .toList();
+            Anomaly ofGroup =
+                    all.parts().size() == 1 ? null : Anomaly.among(part, metric).orElse(null);
+            if (ofGroup == null || standingOut(single, group, metric).isPresent()) {
+                suspects.addAll(single);
+            } else {
+                (ofGroup.hasEnded ? recovered : suspects).addAll(group);
+            }
+        }
+        return standingOut(suspects.isEmpty() ? recovered : suspects, all.members(), metric);
+    }
+
+    /** Returns the anomaly of some members, if the others do clearly better meanwhile. */
+    private static <T extends MemberCounts> Optional<GroupAnomaly<T>> standingOut(
+            List<T> some, List<T> all, Metric metric) {
+        if (some.isEmpty()) {
+            return Optional.empty();
+        }
+        Set<NodeId> ids = some.stream().map(it -> it.member().id()).collect(Collectors.toSet());
+        List<T> others = all.stream().filter(it -> !ids.contains(it.member().id())).toList();
+        return Anomaly.among(MemberGroup.of(some), metric)
+                .filter(it -> areSpared(it, it.threshold.ratesOf(MemberGroup.of(others))))
+                .map(it -> of(it, some, others));
+    }
+
+    /**
+     * The others must have been good from the start. If they have had the same outage, it has
+     * ended, and a member that has hardly had a call since does not know that yet.
+     */
+    private static boolean areSpared(Anomaly anomaly, List<BadCallRate> others) {
+        BadCallRate own = anomaly.stated;
+        Predicate<BadCallRate> isSimilar =
+                it -> anomaly.threshold.isReachedBy(it) && it.value() * CLEARLY_WORSE > own.value();
+        BadCallRate meanwhile = NONE;
+        for (int i = others.size() - 1; i >= 0; i--) {
+            if (others.get(i).fromAge() < own.toAge()) {
+                meanwhile = meanwhile.plus(others.get(i));
+            }
+            if (isSimilar.test(meanwhile) && anomaly.threshold.isExceededBy(meanwhile)) {
+                return false;
+            }
+        }
+        return !isSimilar.test(meanwhile) && own.evidenceAbove(meanwhile) > SIGNIFICANT;
+    }
+
+    private static <T extends MemberCounts> GroupAnomaly<T> of(
+            Anomaly anomaly, List<T> judged, List<T> others) {
+        return new GroupAnomaly<>(
+                anomaly,
+                judged.stream()
+                        .filter(
+                                it ->
+                                        anomaly.threshold.rateOf(it, anomaly.age()).bad() > 0
+                                                || !others.isEmpty())
+                        .toList(),
+                others.stream()
+                        .filter(
+                                it ->
+                                        anomaly.threshold.rateOf(it, anomaly.stated.toAge()).calls()
+                                                > 0)
+                        .toList());
+    }
+
+    /** Returns the rate of the spared members in the stated period. */
+    BadCallRate meanwhile() {
+        return BadCallRate.between(
+                anomaly.threshold.ratesOf(MemberGroup.of(spared)), 0, anomaly.stated.toAge());
+    }
+}

@@ -1,0 +1,29 @@
+package io.gossipdiscovery.internal.report.history;
+
+import io.gossipdiscovery.model.Address;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a node has seen happen, beyond the present state of its members and its catalog. Immutable.
+ *
+ * @param statuses when and why each member entered its status
+ * @param disagreeing since when each member has had another view of the cluster
+ * @param unhealthySince when a service lost its last healthy instance, by its name in lower case.
+ *     It is missing unless the node has seen that happen
+ * @param terminated the instances that have ended in the last hour, oldest first
+ * @param crashes the latest crashes, oldest first, including those of instances that have come back
+ * @param isolatedSince since when no peer has replied, or null
+ */
+public record Observations(
+        Instant now,
+        Map<Address, Explanation.Status> statuses,
+        Map<Address, Instant> disagreeing,
+        Map<String, Instant> unhealthySince,
+        List<TerminatedInstance> terminated,
+        List<TerminatedInstance> crashes,
+        @Nullable Instant isolatedSince) {}

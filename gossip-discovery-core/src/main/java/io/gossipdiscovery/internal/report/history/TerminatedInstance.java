@@ -1,0 +1,95 @@
+package io.gossipdiscovery.internal.report.history;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.swim.message.FailureEvidence;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A node's record of a service instance that has stopped, crashed or been deregistered. Immutable.
+ *
+ * @param node the node that registered the instance. Another process may have its address now
+ * @param instance what that node last registered
+ * @param cause how the instance ended
+ * @param at when the instance ended, or when the node that keeps this record found out
+ * @param evidence why the node was declared dead if {@code cause} is DIED, otherwise null
+ */
+public record TerminatedInstance(
+        NodeId node,
+        Instance instance,
+        Cause cause,
+        Instant at,
+        @Nullable FailureEvidence evidence) {
+
+    /**
+     * Returns whether the instance crashed, meaning that its node died or restarted without a
+     * graceful shutdown while the instance was not DRAINING.
+     */
+    public boolean isCrash() {
+        return (cause == Cause.DIED || cause == Cause.REPLACED)
+                && instance.status() != InstanceStatus.DRAINING;
+    }
+
+    /**
+     * Returns the instances of a service that have died, and that neither the catalog still has nor
+     * a later process has restarted at their address. They are shown beside the running ones.
+     *
+     * @param ended the terminated instances of the service, oldest first
+     */
+    public static List<TerminatedInstance> dead(
+            List<TerminatedInstance> ended, List<CatalogEntry> listed) {
+        List<TerminatedInstance> dead = new ArrayList<>();
+        for (TerminatedInstance it : ended) {
+            dead.removeIf(
+                    earlier ->
+                            !earlier.node.equals(it.node)
+                                    && earlier.sharesAddress(it.node, it.instance));
+            if (it.cause == Cause.DIED || it.cause == Cause.REPLACED) {
+                dead.add(it);
+            }
+        }
+        dead.removeIf(
+                gone ->
+                        listed.stream()
+                                .anyMatch(it -> gone.sharesAddress(it.node(), it.instance())));
+        return dead;
+    }
+
+    private boolean sharesAddress(NodeId otherNode, Instance other) {
+        return node.address().equals(otherNode.address())
+                || other.port() != 0
+                        && other.port() == instance.port()
+                        && other.host().equals(instance.host());
+    }
+
+    /** The reason why an instance is no longer registered. Later versions may add causes. */
+    public enum Cause {
+        /**
+         * The instance was deregistered while its node kept running. If the node registered it on
+         * behalf of another process, that process may have either stopped or crashed.
+         */
+        DEREGISTERED,
+        /** The node left the cluster in an orderly way. */
+        LEFT,
+        /** The node was declared dead. */
+        DIED,
+        /**
+         * A new process started at the node's address before the old one was declared dead, as
+         * happens when it restarts quickly after a crash.
+         */
+        REPLACED,
+        /**
+         * This node did not observe why the instance stopped. Either the instance's node
+         * disappeared while this node was paused, or the instance was known only through an
+         * intermediary, such as an agent, that has gone away.
+         */
+        UNKNOWN
+    }
+}
