@@ -52,7 +52,8 @@ record InstanceChooser(DoubleSupplier random, boolean isAdaptive) {
         TrackedInstance own = members.get(position).record();
         double suspicion = own.detector.suspicion(nowNanos);
         boolean hasBacklog = own.limiter.hasBacklog(nowNanos);
-        if (suspicion <= TOLERATED_SUSPICION && !hasBacklog) {
+        if (suspicion <= TOLERATED_SUSPICION && !hasBacklog
+                || own.detector.isTrialDue(nowNanos) && own.limiter.running(nowNanos) == 0) {
             return members.get(position);
         }
         // The margin is random, so that traffic shifts gradually: an instance keeps all its calls

@@ -8,7 +8,8 @@ public enum InstanceFault {
     TIMED_OUT("it is ejected, because connections to it time out"),
     UNKNOWN_HOST("it is ejected, because its host name is unknown"),
     TLS("it is ejected, because the TLS handshake fails"),
-    BROKEN("it is ejected, because connections to it break");
+    BROKEN("it is ejected, because connections to it break"),
+    TIMEOUT_OUTLIER("it gets fewer calls, because they time out more often than on the others");
 
     private final String text;
 

@@ -89,6 +89,15 @@ final class OutlierDetector {
      */
     private static final double FADE_CALLS = 100;
 
+    /** Until its verdict, a suspected instance gets one call in this time from a busy caller. */
+    private static final long TRIAL_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /**
+     * A caller is busy from this many calls in about ten seconds. Trials would cost a quieter one
+     * too large a part of its calls.
+     */
+    private static final double BUSY_CALLS = 50;
+
     private final SiblingBaseline group;
     private final DecayingCounter recentCalls = new DecayingCounter();
     private final DecayingCounter recentBadCalls = new DecayingCounter();
@@ -109,6 +118,16 @@ final class OutlierDetector {
 
     double suspicion(long nowNanos) {
         return Math.max(0, suspicion - Math.max(0, nowNanos - suspicionNanos) / FADE_NANOS);
+    }
+
+    /**
+     * Returns whether the instance should keep a call despite the suspicion, which would otherwise
+     * starve it of the calls that prove its fault.
+     */
+    boolean isTrialDue(long nowNanos) {
+        return !isOutlier
+                && nowNanos - suspicionNanos >= TRIAL_NANOS
+                && group.recentCalls.at(nowNanos) >= BUSY_CALLS;
     }
 
     void passedOver() {

@@ -60,18 +60,11 @@ final class Reporter {
 
     void callEnded(TrackedInstance record, boolean wasOutlier) {
         if (wasOutlier && !record.detector.isOutlier()) {
-            record.outlierFault = null;
+
             add(Kind.OUTLIER_CLEARED, record, record.whyNoOutlier());
         } else if (!wasOutlier && record.detector.isOutlier()) {
             record.outlier(instances.records())
-                    .ifPresent(
-                            it -> {
-                                record.outlierFault =
-                                        it.isSlow()
-                                                ? InstanceFault.SLOW_OUTLIER
-                                                : InstanceFault.FAILING_OUTLIER;
-                                add(Kind.OUTLIER_FOUND, record, it.why());
-                            });
+                    .ifPresent(it -> add(Kind.OUTLIER_FOUND, record, it.why()));
         }
     }
 

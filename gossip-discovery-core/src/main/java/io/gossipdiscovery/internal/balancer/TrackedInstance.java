@@ -63,8 +63,8 @@ final class TrackedInstance {
      */
     boolean isGone;
 
-    /** Why the instance was found to be an outlier, or null if it is none. */
-    volatile @Nullable InstanceFault outlierFault;
+    /** Why the instance is an outlier, or null if it is none. */
+    private volatile @Nullable InstanceFault outlierFault;
 
     private long outlierSinceNanos;
     private int shownCalls;
@@ -116,6 +116,22 @@ final class TrackedInstance {
         unservedBits = (unservedBits << 1 | (outcome.isUnserved() ? 1 : 0)) & mask;
         slowBits = (slowBits << 1 | (isSlow ? 1 : 0)) & mask;
         shownCalls = Math.min(shownCalls + 1, SHOWN_CALLS);
+        // While an outlier recovers, it keeps the reason of its last bad call.
+        if (!detector.isOutlier()) {
+            outlierFault = null;
+        } else if (outlierFault == null || !isSuccess || isSlow) {
+            outlierFault = commonestFault();
+        }
+    }
+
+    private InstanceFault commonestFault() {
+        int slow = Integer.bitCount(slowBits);
+        if (slow <= Integer.bitCount(failedBits & ~slowBits)) {
+            return InstanceFault.FAILING_OUTLIER;
+        }
+        return 2 * Integer.bitCount(slowBits & failedBits) >= slow
+                ? InstanceFault.TIMEOUT_OUTLIER
+                : InstanceFault.SLOW_OUTLIER;
     }
 
     /** Reads only volatile fields, so any thread may call it. */
@@ -153,7 +169,7 @@ final class TrackedInstance {
         }
         List<TrackedInstance> siblings =
                 all.stream().filter(it -> it != this && it.group == group).toList();
-        boolean isSlow = Integer.bitCount(slowBits) > Integer.bitCount(failedBits & ~slowBits);
+        boolean isSlow = commonestFault() != InstanceFault.FAILING_OUTLIER;
         return siblings.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Outlier(isSlow, outlierSinceNanos, compare(isSlow, siblings)));

@@ -3,6 +3,7 @@ package io.gossipdiscovery.internal.node;
 import io.gossipdiscovery.internal.report.SharedResult;
 import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
 import io.gossipdiscovery.internal.report.diagnosis.CallSurvey;
+import io.gossipdiscovery.internal.report.diagnosis.CanaryCheck;
 import io.gossipdiscovery.internal.report.diagnosis.Diagnoser;
 import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.internal.report.metrics.CallGraph.Gap;
@@ -15,9 +16,13 @@ import io.gossipdiscovery.model.NodeId;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -29,9 +34,16 @@ final class DiagnosisSource {
     /** The name of the built-in query that every node answers with its {@link CallReport}. */
     static final String QUERY = "gossip-discovery.calls";
 
+    /**
+     * How many different checks of releases may run at a time. Further ones wait for their turn.
+     */
+    private static final int MAX_CANARIES = 16;
+
     final LocalCalls local;
     private final Node node;
-    private final SharedResult<Diagnosis> surveyed = new SharedResult<>(this::survey);
+    private final SharedResult<Diagnosis> surveyed =
+            new SharedResult<>(() -> survey(any -> false).thenApply(this::evaluate));
+    private final Map<CanaryCheck, SharedResult<CanaryCheck.Result>> canaries = new HashMap<>();
 
     DiagnosisSource(Node node) {
         this.node = node;
@@ -58,6 +70,29 @@ final class DiagnosisSource {
         return fetch.isPending(now) ? Optional.empty() : Optional.of(diagnose(fetch.now()));
     }
 
+    /** Like {@link #poll()}, for the check of a release. */
+    synchronized Optional<CanaryCheck.Result> poll(CanaryCheck check) {
+        long now = System.nanoTime();
+        canaries.values().removeIf(it -> it.isUnused(now));
+        if (canaries.size() == MAX_CANARIES && !canaries.containsKey(check)) {
+            return Optional.empty();
+        }
+        SharedResult.Fetch<CanaryCheck.Result> fetch =
+                canaries.computeIfAbsent(
+                                check,
+                                any ->
+                                        new SharedResult<>(
+                                                () ->
+                                                        survey(check::includes)
+                                                                .thenApply(
+                                                                        it -> it.evaluate(check))))
+                        .get(now);
+        return fetch.isPending(now)
+                ? Optional.empty()
+                : Optional.of(
+                        Objects.requireNonNullElse(fetch.now(), CanaryCheck.Result.NOT_ASKED));
+    }
+
     private Diagnosis diagnose(@Nullable Diagnosis ofCalls) {
         return Diagnoser.diagnose(
                 node.view().members(),
@@ -68,10 +103,18 @@ final class DiagnosisSource {
                 ofCalls);
     }
 
-    private CompletableFuture<Diagnosis> survey() {
+    private Diagnosis evaluate(CallSurvey survey) {
+        Diagnosis result = survey.evaluate();
+        result.problems().stream()
+                .filter(it -> it.kind().isAboutCalls())
+                .forEach(node.history()::callsFail);
+        return result;
+    }
+
+    private CompletableFuture<CallSurvey> survey(Predicate<Member> isRequired) {
         Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
         CallSurvey survey =
-                new CallSurvey(node.view().members(), node.view().catalog(), any -> false, now);
+                new CallSurvey(node.view().members(), node.view().catalog(), isRequired, now);
         Set<NodeId> asked = survey.toAsk().stream().map(Member::id).collect(Collectors.toSet());
 
         return node.messaging()
@@ -84,11 +127,7 @@ final class DiagnosisSource {
                 .thenApply(
                         responses -> {
                             survey.toAsk().forEach(it -> add(survey, it, responses));
-                            Diagnosis result = survey.evaluate();
-                            result.problems().stream()
-                                    .filter(it -> it.kind().isAboutCalls())
-                                    .forEach(node.history()::callsFail);
-                            return result;
+                            return survey;
                         });
     }
 

@@ -42,20 +42,20 @@ class DemonstrationTest {
 
         demonstration.press("s");
         browser.await(".last-hour:not(:has([href='#out-of-service']))", "stopped");
-        demonstration.press("n");
-        browser.await(".counts", "3 up");
+        demonstration.press("b");
+        browser.await("h1.amber .fact", "orders 2.0 fails");
+        browser.await(".of-version:last-child", "2.0");
 
         demonstration.press("l");
         browser.await(".lanes", "Lane pr-42");
-        browser.await(".counts", "3 up");
-        demonstration.press("f");
         browser.await(
-                "#called-less + ul [data-show='orders-1']",
+                "#called-less + ul [data-show='orders-4']",
                 "calls got an error, a 4xx or a redirect; on the others");
         browser.click(".service [data-service='orders']");
         browser.await(".callers [data-service='shop']", "errors");
         browser.await("aside .hints", "Seen from shop, it gets fewer calls");
 
+        demonstration.press("s");
         demonstration.press("p");
         browser.await("h1.amber .fact", "% of the calls to orders fail");
         browser.await(".traffic.caution[data-service='orders']", "% errors");

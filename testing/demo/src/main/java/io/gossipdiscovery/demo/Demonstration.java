@@ -30,7 +30,8 @@ public final class Demonstration implements AutoCloseable {
               s  stop an instance gracefully
               d  delay the answers of an instance
               f  let an instance fail its calls. If all do, every page names the outage
-              p  let a part of the calls fail on all instances, as after a bad release
+              p  let a part of the calls fail on all instances
+              b  start one instance of a bad release
               h  heal the slow and the failing instances
               n  start a new instance
               l  start a preview in a lane, and print its link
@@ -138,6 +139,7 @@ public final class Demonstration implements AutoCloseable {
                                                 it.url()));
             }
             case "p" -> failPartly();
+            case "b" -> startBadRelease();
             case "h" -> heal();
             case "n" -> {
                 say("Starting another instance ...");
@@ -179,6 +181,14 @@ public final class Demonstration implements AutoCloseable {
         system.orders().forEach(process -> process.set(Fault.PARTLY_FAILING));
         sick.clear();
         say("Every fourth call to orders now fails. Watch its charts: %s?service=orders", page());
+    }
+
+    private void startBadRelease() {
+        say("Starting one instance of orders 2.0, which fails all its calls ...");
+        system.startOrders(1, CLUSTER, "--spring.application.version=2.0");
+        system.newest().set(Fault.FAILING);
+        sick.add(system.newest());
+        say("shop avoids it, and the page names the version. Press s to roll back.");
     }
 
     private void startLane() {

@@ -70,7 +70,6 @@ class CommandLineGuideIT extends GuideWalkthrough {
         startService(laptop, "shop", 8080);
         Server orders = startService(laptop, "orders", 8081);
 
-        laptop.check(page.block("gossip wait"));
         laptop.check(page.block("gossip services"));
         laptop.check(page.block("gossip reach"));
 

@@ -45,6 +45,7 @@ final class ExampleCode {
         import org.springframework.context.annotation.*;
         import org.springframework.context.event.EventListener;
             import org.springframework.core.annotation.Order;
+            import org.springframework.core.env.Environment;
             import org.springframework.security.config.Customizer;
             import org.springframework.security.config.annotation.web.builders.HttpSecurity;
             import org.springframework.security.core.userdetails.*;

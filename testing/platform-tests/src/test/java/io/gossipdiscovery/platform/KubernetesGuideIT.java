@@ -15,12 +15,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Runs the {@code kubectl} commands of deploy.md, and those of kubernetes.md that prepare the
- * namespace.
+ * Runs the {@code kubectl} commands of deploy.md, the blue/green release, and those of
+ * kubernetes.md that prepare the namespace.
  */
 @ExtendWith(KubernetesExtension.class)
 class KubernetesGuideIT {
     private static final GuidePage PAGE = new GuidePage("deploy.md", KubernetesGuideIT.class);
+
+    private static final GuidePage RELEASE = new GuidePage("release.md", KubernetesGuideIT.class);
 
     /** Runs the first commands of the guide, with which the {@link Shop} of all tests begins. */
     static Namespace deploy(Cluster cluster, String key) {
@@ -30,8 +32,8 @@ class KubernetesGuideIT {
         Namespace namespace = new Namespace(cluster, "shop");
         cluster.shell(Namespace.MANIFESTS, first.block("cluster.yaml").text());
         first.assertAllBlocksUsed();
-        run(cluster, "network-policy.yaml");
-        run(cluster, "kubernetes.yaml");
+        run(cluster, PAGE.block("network-policy.yaml"));
+        run(cluster, PAGE.block("kubernetes.yaml"));
         return namespace;
     }
 
@@ -40,9 +42,9 @@ class KubernetesGuideIT {
         Cluster cluster = shop.cluster();
         Namespace namespace = shop.namespace();
         shop.awaitOrders();
-        run(cluster, "rollout status");
+        run(cluster, PAGE.block("rollout status"));
 
-        run(cluster, "blue-green.yaml");
+        run(cluster, RELEASE.block("blue-green.yaml"));
         // The calls begin before the pods start, so that no call to a starting preview is missed.
         Traffic traffic = shop.call("payments");
         List<String> blue = namespace.awaitReady(BLUE, REPLICAS);
@@ -50,19 +52,19 @@ class KubernetesGuideIT {
         traffic.countOnceServedBy(blue).continueFor(4);
 
         int promotion = traffic.round();
-        run(cluster, "color=green");
+        run(cluster, RELEASE.block("color=green"));
         traffic.awaitServedBy(Pod.names(namespace.pods("app=payments")));
-        run(cluster, "color=blue");
+        run(cluster, RELEASE.block("color=blue"));
         traffic.awaitServedBy(green);
 
         traffic.stopAndAssertNoneFailed();
         assertGetNoCalls("the preview", green, traffic.callsFrom(0).before(promotion));
         removePayments(namespace);
         PAGE.assertAllBlocksUsed();
+        RELEASE.assertAllBlocksUsed();
     }
 
-    private static void run(Cluster cluster, String partOfBlock) {
-        GuidePage.Block block = PAGE.block(partOfBlock);
+    private static void run(Cluster cluster, GuidePage.Block block) {
         block.assertSampleIsIn(cluster.shell(Namespace.MANIFESTS, block.text()));
     }
 }

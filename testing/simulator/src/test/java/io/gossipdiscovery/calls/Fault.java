@@ -33,9 +33,17 @@ sealed interface Fault {
     /** New instances join, all at the same time. */
     record ScaleUp(int added, ColdStart coldStart) implements Fault {}
 
-    /** A new process is slower by a factor, which fades away during its first calls. */
-    record ColdStart(double factor, double calls) {
-        static final ColdStart NONE = new ColdStart(1, 0);
+    /**
+     * A new process is slower by a factor, which fades away during its first calls. Its very first
+     * call also loads classes for some seconds, and the others wait for that.
+     */
+    record ColdStart(double factor, double calls, double loadingSeconds) {
+        static final ColdStart NONE = new ColdStart(1, 0, 0);
+
+        /** Loads for as long as a real application with JPA did. */
+        ColdStart(double factor, double calls) {
+            this(factor, calls, 1.2);
+        }
 
         double factorAfter(int servedCalls) {
             return servedCalls < calls ? 1 + (factor - 1) * (1 - servedCalls / calls) : 1;

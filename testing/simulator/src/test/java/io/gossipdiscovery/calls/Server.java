@@ -51,6 +51,7 @@ final class Server {
     private long currentSecond = -1;
     private int requestsInSecond;
     private int served;
+    private double loadedAt;
 
     /**
      * Starts a process with an empty cache.
@@ -169,7 +170,10 @@ final class Server {
 
     private Answer work(Request request, double awake, double slowness) {
         double now = request.time();
-        double start = workers.nextStart(awake);
+        if (served == 0) {
+            loadedAt = now + coldStart.loadingSeconds();
+        }
+        double start = workers.nextStart(Math.max(awake, loadedAt));
         double dropTime =
                 service.dropsAbandonedWork()
                         ? now + scenario.traffic().timeout()

@@ -42,6 +42,16 @@ final class Replica {
     /** Whether its calls fail before they reach the next application. */
     boolean hasWrongProxy;
 
+    /** The time for which its first request loads classes, while the others wait. */
+    double loadingSeconds;
+
+    /** By how much it is slower until the compiler has caught up. This fades with each request. */
+    double coldFactor = 1;
+
+    /** The calls that it has made, and that got a server error. */
+    int failedCalls;
+
+    private double loadedAt;
     private final Chain chain;
     private final Balancer<Replica> balancer;
 
@@ -94,7 +104,12 @@ final class Replica {
     }
 
     private double work() {
-        return medianSeconds * Math.exp(0.3 * chain.random.nextGaussian())
+        if (loadedAt == 0) {
+            loadedAt = chain.now + loadingSeconds;
+        }
+        coldFactor = 1 + (coldFactor - 1) * 0.98;
+        return Math.max(0, loadedAt - chain.now)
+                + coldFactor * medianSeconds * Math.exp(0.3 * chain.random.nextGaussian())
                 + (chain.chance(usualSlow) ? 1.5 : 0);
     }
 
@@ -112,6 +127,7 @@ final class Replica {
                         balancer.pick(List.of(), chain.nanos()).orElseThrow(), chain.nanos());
         IntConsumer done =
                 status -> {
+                    failedCalls += status >= 500 ? 1 : 0;
                     call.end(Outcome.ofHttpStatus(status), chain.nanos());
                     reply.accept(status);
                 };

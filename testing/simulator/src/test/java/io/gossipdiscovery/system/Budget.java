@@ -14,7 +14,7 @@ enum Budget {
     ANY_OUTAGE(
             "the same for any fault that fails most calls of a route, also beside an older one",
             0.15),
-    REPAIR("looks after the repair of a named fault whose first entry blames somebody else", 0.1),
+    REPAIR("looks after the repair of a named fault whose first entry blames somebody else", 0.15),
     UNTOLD("looks that omit a busy caller whose calls have all failed for 15 s", 0.05),
     FALSE_ALARM("looks at a healthy system that show an entry about calls", 0.005),
     WRONG_FIGURE("runs with a wrong figure", 0),

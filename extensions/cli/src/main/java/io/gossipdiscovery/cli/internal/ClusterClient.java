@@ -5,7 +5,6 @@ import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.SharedResult;
 import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
-import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
@@ -171,11 +170,12 @@ public final class ClusterClient {
         }
     }
 
-    /** Asks one node what is wrong, and waits while that node asks the others. */
-    Diagnosis diagnose(ClusterView view) throws NoAnswerException, InterruptedException {
+    /** Asks one node, and waits while that node asks the others. */
+    public <A> A survey(ClusterView view, ReadOnlyRequest<Optional<A>> request)
+            throws NoAnswerException, InterruptedException {
         long deadline = System.nanoTime() + DIAGNOSIS_TIMEOUT.toNanos();
         while (System.nanoTime() - deadline < 0) {
-            Optional<Diagnosis> answer = askWitness(view, new ReadOnlyRequest.Diagnose());
+            Optional<A> answer = askWitness(view, request);
             if (answer.isPresent()) {
                 return answer.get();
             }

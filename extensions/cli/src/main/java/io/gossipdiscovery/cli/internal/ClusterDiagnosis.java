@@ -35,7 +35,7 @@ public record ClusterDiagnosis(List<Problem> diagnosis, @Nullable CallGraph call
     /** Asks one node, which asks a sample of the others. */
     public static ClusterDiagnosis of(ClusterClient cluster, ClusterView view)
             throws NoAnswerException, InterruptedException {
-        return of(cluster.diagnose(view));
+        return of(cluster.survey(view, new ReadOnlyRequest.Diagnose()));
     }
 
     private static ClusterDiagnosis of(Diagnosis it) {

@@ -137,7 +137,7 @@ final class GossipSubchannelPicker extends SubchannelPicker {
     private void log(BalancerEvent event) {
         switch (event.kind()) {
             case OUTLIER_FOUND ->
-                    log.info("{} at {} is an outlier: {}", service, event.target(), event.text());
+                    log.warn("{} at {} is an outlier: {}", service, event.target(), event.text());
             case OUTLIER_CLEARED ->
                     log.info(
                             "{} at {} is no longer an outlier: {}",

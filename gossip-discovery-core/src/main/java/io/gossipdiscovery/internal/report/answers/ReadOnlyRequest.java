@@ -3,6 +3,7 @@ package io.gossipdiscovery.internal.report.answers;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.records.InstanceCodec;
 import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.report.diagnosis.CanaryCheck;
 import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.internal.report.history.TerminatedInstance;
 import io.gossipdiscovery.internal.report.metrics.CallReport;
@@ -76,7 +77,8 @@ public sealed interface ReadOnlyRequest<R> {
                         new Report(),
                         new Selections(Optional.empty()),
                         new Calls(0),
-                        new Diagnose());
+                        new Diagnose(),
+                        new Canary(new CanaryCheck("", "", 0)));
         return codec.oneOf(kinds, request, (it, fields) -> it.readOrWrite(fields));
     }
 
@@ -293,6 +295,41 @@ public sealed interface ReadOnlyRequest<R> {
 
         @Override
         public Optional<Diagnosis> anyResponse() {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Asks whether a new version does as well as the others. As with {@link Diagnose}, the response
+     * is empty until the members have answered.
+     */
+    record Canary(CanaryCheck check) implements ReadOnlyRequest<Optional<CanaryCheck.Result>> {
+        @Override
+        public Canary readOrWrite(Codec codec) {
+            return new Canary(
+                    new CanaryCheck(
+                            codec.text(check.service(), Limits.PAYLOAD_BYTES),
+                            codec.text(check.version(), Limits.PAYLOAD_BYTES),
+                            codec.count(check.minRequests())));
+        }
+
+        @Override
+        public Optional<CanaryCheck.Result> readOrWrite(
+                Codec codec, Optional<CanaryCheck.Result> response) {
+            return Optional.ofNullable(
+                    codec.optional(
+                            response.orElse(null),
+                            CanaryCheck.Result.NOT_ASKED,
+                            it ->
+                                    new CanaryCheck.Result(
+                                            codec.flag(it.passed()),
+                                            codec.text(it.message(), MAX_RESPONSE_BYTES),
+                                            it.canary().readOrWrite(codec),
+                                            it.others().readOrWrite(codec))));
+        }
+
+        @Override
+        public Optional<CanaryCheck.Result> anyResponse() {
             return Optional.empty();
         }
     }

@@ -121,7 +121,8 @@ public final class CallSurvey {
      * other ones.
      */
     public Diagnosis evaluate() {
-        List<ServiceCounts> shared = shared();
+        List<ServiceCounts> shared =
+                ServiceCounts.of(reports.stream().filter(MemberCounts::isShared));
         Outages outages = new Outages(shared, offered);
         List<ServiceCounts> ofLanes =
                 ServiceCounts.of(reports.stream().filter(it -> !it.isShared()));
@@ -170,8 +171,23 @@ public final class CallSurvey {
                         services));
     }
 
-    private List<ServiceCounts> shared() {
-        return ServiceCounts.of(reports.stream().filter(MemberCounts::isShared));
+    /**
+     * Compares the versions of a service. The survey must have asked all members that the check
+     * includes.
+     */
+    public CanaryCheck.Result evaluate(CanaryCheck check) {
+        List<Served> served = new ArrayList<>();
+        List<FaultyInstance> avoided = new ArrayList<>();
+        for (MemberCounts counts : reports) {
+            if (counts instanceof Served it) {
+                served.add(it);
+            } else if (counts instanceof Called it
+                    && it.isShared()
+                    && it.service().equalsIgnoreCase(check.service())) {
+                faults(it.callee()).forEach(avoided::add);
+            }
+        }
+        return check.evaluate(catalog, served, avoided);
     }
 
     /** A service with a problem shows the counts that the problem states, so that the two agree. */

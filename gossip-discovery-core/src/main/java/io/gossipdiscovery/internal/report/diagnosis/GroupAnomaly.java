@@ -86,7 +86,7 @@ record GroupAnomaly<T extends MemberCounts>(Anomaly anomaly, List<T> affected, L
      * ended, and a member that has hardly had a call since does not know that yet.
      */
     private static boolean areSpared(Anomaly anomaly, List<BadCallRate> others) {
-        BadCallRate own = anomaly.stated;
+        BadCallRate own = anomaly.isOver() ? anomaly.whole : anomaly.stated;
         Predicate<BadCallRate> isSimilar =
                 it -> anomaly.threshold.isReachedBy(it) && it.value() * CLEARLY_WORSE > own.value();
         BadCallRate meanwhile = NONE;

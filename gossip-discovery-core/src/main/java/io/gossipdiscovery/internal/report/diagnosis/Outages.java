@@ -5,16 +5,19 @@ import static io.gossipdiscovery.internal.report.diagnosis.BadCallRate.SIGNIFICA
 
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.report.metrics.CallGraph;
+import io.gossipdiscovery.internal.report.metrics.MemberCounts.Called;
 import io.gossipdiscovery.internal.report.metrics.ServiceCounts;
 
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Finds the outages among the calls of a cluster. A failure spreads from a service to its callers,
@@ -26,12 +29,17 @@ final class Outages {
     /** Changes within this time have happened together. */
     private static final int TOGETHER_SECONDS = 15;
 
+    /** The two ends of the same bad requests are counted at least this much alike. */
+    private static final double PASSED_ON = 0.8;
+
     /**
-     * The order matters only in a cycle. A broken service fails the most calls, and the innermost
-     * call of a request is the shortest.
+     * The order matters only in a cycle. Errors come last, because open circuit breakers cause them
+     * too. A broken service fails the most calls, and the innermost call of a request is the
+     * shortest.
      */
     private static final Comparator<ServiceAnomaly> LIKELIEST_FIRST =
-            Comparator.comparing((ServiceAnomaly it) -> !it.isCountedByCallers())
+            Comparator.comparing((ServiceAnomaly it) -> it.metric() == Metric.ERRORS)
+                    .thenComparing(it -> !it.isCountedByCallers())
                     .thenComparing(ServiceAnomaly::sparesCallers)
                     .thenComparingDouble(it -> -it.anomaly.peakRate())
                     .thenComparingLong(it -> it.anomaly.medianMillis());
@@ -88,7 +96,31 @@ final class Outages {
                 ServiceAnomaly.of(it, metric).ifPresent(all::add);
             }
         }
-        all.sort(LIKELIEST_FIRST);
+        Set<ServiceAnomaly> passedOn =
+                all.stream().filter(this::isPassedOn).collect(Collectors.toSet());
+        all.sort(
+                Comparator.<ServiceAnomaly, Boolean>comparing(passedOn::contains)
+                        .thenComparing(LIKELIEST_FIRST));
+    }
+
+    /**
+     * Returns whether a service has hardly more bad requests than bad calls of its own. In a cycle,
+     * that holds for all services but the broken one.
+     */
+    private boolean isPassedOn(ServiceAnomaly outer) {
+        Map<Metric, Double> badCalls = new EnumMap<>(Metric.class);
+        for (ServiceAnomaly inner : all) {
+            for (Called it : inner.affected()) {
+                if (offers(it.application(), outer.service())) {
+                    badCalls.merge(
+                            inner.metric(),
+                            it.weight()
+                                    * inner.anomaly.threshold.rateOf(it, outer.anomaly.age()).bad(),
+                            Double::sum);
+                }
+            }
+        }
+        return badCalls.values().stream().anyMatch(it -> it > PASSED_ON * outer.badRequests());
     }
 
     /** Returns the most serious anomaly that a service has now. */

@@ -109,7 +109,7 @@ final class ServiceAnomaly {
                                                         .isPresent()));
     }
 
-    static Optional<GroupAnomaly<Served>> failingInstances(MemberGroup<Served> all) {
+    private static Optional<GroupAnomaly<Served>> failingInstances(MemberGroup<Served> all) {
         return GroupAnomaly.ofOutliers(all, Metric.ERRORS, it -> !it.hasEnded)
                 .filter(it -> !it.anomaly().hasEnded);
     }
@@ -120,6 +120,14 @@ final class ServiceAnomaly {
 
     Metric metric() {
         return anomaly.metric();
+    }
+
+    /** Returns how many requests have been bad since the anomaly began, from any client. */
+    double badRequests() {
+        return Math.max(
+                anomaly.whole.scaledBad(),
+                BadCallRate.between(anomaly.threshold.ratesOf(counts.instances()), 0, anomaly.age())
+                        .scaledBad());
     }
 
     /** Returns the calling members that have had bad calls. */

@@ -43,7 +43,21 @@ final class Threshold {
         baseline = scaled.between(from, to);
         slowBin =
                 Math.max(CallCounts.QUARTER_SECOND_BIN, baseline.binOfQuantile(1 - TOLERANCE) + 1);
-        usual = rateOf(new Bucket(from, to, series.between(from, to)), baseline);
+        CallCounts counted = series.between(from, to);
+        BadCallRate all = rateOf(new Bucket(from, to, counted), baseline);
+        // A call that has failed could not get another status, so it says nothing about the usual
+        // ones.
+        usual =
+                metric == Metric.LATENCY
+                        ? all
+                        : all.minus(
+                                new BadCallRate(
+                                        0,
+                                        counted.errors(),
+                                        0,
+                                        baseline.get(Counter.ERRORS),
+                                        from,
+                                        to));
     }
 
     /**
@@ -53,16 +67,20 @@ final class Threshold {
     private static int endOfBaseline(CallSeries series) {
         List<Bucket> buckets = series.buckets();
         int index = buckets.size() - 1;
-        long left = series.between(0, buckets.get(index).fromAge()).calls();
+        long left = answered(series.between(0, buckets.get(index).fromAge()));
         long calls = 0;
         int seconds = 0;
         while (calls < left && (seconds < BASELINE_SECONDS || calls < BASELINE_CALLS)) {
             Bucket it = buckets.get(--index);
-            calls += it.counts().calls();
-            left -= it.counts().calls();
+            calls += answered(it.counts());
+            left -= answered(it.counts());
             seconds += it.toAge() - it.fromAge();
         }
         return buckets.get(index).fromAge();
+    }
+
+    private static long answered(CallCounts it) {
+        return it.calls() - it.errors();
     }
 
     /** Returns whether the rate is high enough for a problem, if only by chance. */
@@ -78,7 +96,16 @@ final class Threshold {
     /** Returns whether too many calls are bad, beyond chance. A short baseline is uncertain too. */
     boolean isExceededBy(BadCallRate rate) {
         return evidenceOf(rate) > BadCallRate.SIGNIFICANT
-                && (metric == Metric.ERRORS || rate.evidenceAbove(usual) > BadCallRate.SIGNIFICANT);
+                && (metric == Metric.ERRORS || rate.evidenceAbove(usual) > BadCallRate.SIGNIFICANT)
+                && (metric != Metric.LATENCY || areMoreFrequent(rate));
+    }
+
+    /**
+     * Steady long polls and batches become a large share of the calls whenever the quick ones stop.
+     */
+    private boolean areMoreFrequent(BadCallRate rate) {
+        return rate.scaledBad() / Math.max(rate.toAge() - rate.fromAge(), CallSeries.MINUTE)
+                > 2 * usual.scaledBad() / (usual.toAge() - usual.fromAge());
     }
 
     /**

@@ -122,7 +122,9 @@ public final class BalancerNodeAdapter {
         String name =
                 entry.map(it -> it.instance().qualifiedService() + "/" + it.instance().id())
                         .orElse(service);
-        LoggingEventBuilder line = log.atInfo().addKeyValue("instance", name);
+        LoggingEventBuilder line =
+                (event.kind() == BalancerEvent.Kind.OUTLIER_FOUND ? log.atWarn() : log.atInfo())
+                        .addKeyValue("instance", name);
         if (entry.isPresent()) {
             line =
                     line.addKeyValue(
@@ -144,7 +146,13 @@ public final class BalancerNodeAdapter {
                 }
             }
             case OUTLIER_FOUND -> {
-                line.log("{} at {} is an outlier: {}", name, event.target(), event.text());
+                String version = entry.map(it -> it.instance().version()).orElse("");
+                line.log(
+                        "{} at {}{} is an outlier: {}",
+                        name,
+                        event.target(),
+                        version.isEmpty() ? "" : " (version " + version + ")",
+                        event.text());
                 if (running != null) {
                     entry.ifPresent(it -> addToHistory(running, it, Kind.OUTLIER, event.text()));
                 }

@@ -33,6 +33,7 @@ class ServedRequestBenchmark {
     private record Cost(long nanos, long bytes) {}
 
     @Test
+    @SuppressWarnings("deprecation") // Spring Boot 3 has only this constructor
     void countingCostsNoMoreThanTheTimer() {
         try (Applications applications = new Applications()) {
             var application =

@@ -67,6 +67,7 @@ import java.util.regex.Pattern;
             SettingsCommand.class,
             ReachCommand.class,
             WaitCommand.class,
+            CanaryCommand.class,
             LaneCommand.class,
             DebugCommand.class,
             ReadOnlyKeyCommand.class,

@@ -31,7 +31,7 @@ import java.util.TreeMap;
         name = "wait",
         description = {
             "Waits until callers know new instances of a service, for example during a deployment.",
-            "The answer is yes as soon as all nodes would call them.",
+            "The answer is yes as soon as all nodes would call them, even if their calls fail. See: canary",
             "Instances of another site count only for a name with that site, such as orders--west."
         })
 final class WaitCommand extends ClusterCommand {

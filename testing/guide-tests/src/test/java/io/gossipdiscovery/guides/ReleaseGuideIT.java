@@ -1,0 +1,49 @@
+package io.gossipdiscovery.guides;
+
+import static io.gossipdiscovery.guides.Dependency.STARTER;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.util.Set;
+
+@Tag("release")
+class ReleaseGuideIT extends GuideWalkthrough {
+
+    /** Answers callers with an error until the warm-up has called it. */
+    private static final String ORDERS =
+            """
+        @RestController
+        class Orders {
+            volatile boolean isWarm;
+            @GetMapping("/orders") void orders() { isWarm = true; }
+            @GetMapping("/origin") String origin() { if (isWarm) return "warm"; throw new IllegalStateException(); }
+        }
+        """;
+
+    ReleaseGuideIT() {
+        super("release.md");
+    }
+
+    @Test
+    void aWarmCanaryPassesOnceItHasHadRealTraffic() throws IOException {
+        ExampleCode.application(text("ApplicationRunner"), ORDERS)
+                .build(network, "orders.jar", Set.of(STARTER), "spring.application.name: orders");
+        Machine machine = on("10.0.0.8");
+        machine.start("java -jar orders.jar --server.port=8081 --spring.application.version=1.4");
+        machine.start(page.block("SPRING_APPLICATION_VERSION"));
+        machine.check(page.block("gossip wait"));
+        assertThat(machine.attempt("gossip canary orders --version 1.5 --timeout 0").output())
+                .contains("Failed", "has reported no request");
+
+        Server shop =
+                machine.startApplication(
+                        "shop", Set.of(STARTER), text("eager-load"), "calls: orders");
+        machine.run(page.block("gossip canary"));
+
+        assertThat(shop.output()).contains("call: warm").doesNotContain(Application.FAILED);
+    }
+}
