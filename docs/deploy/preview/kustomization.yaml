@@ -3,7 +3,7 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
-  - ../storefront    # your own kustomization of the front service
+  - ../storefront    # your own kustomization of the edge service
   - ../stock         # and of each service under test
   - link.yaml
 images:

@@ -41,6 +41,7 @@ import java.util.Map;
  *
  * @since 0.1.0
  */
+@UnstableApi
 public final class GossipConfig {
 
     private final NodeConfig settings;
@@ -70,6 +71,7 @@ public final class GossipConfig {
      * <p>The default timings suit a cluster in one data center or across regions, and a later
      * release may improve them. A builder is not thread-safe.
      */
+    @UnstableApi
     public static final class Builder {
 
         private NodeConfig settings = NodeConfig.lan();
@@ -114,8 +116,8 @@ public final class GossipConfig {
          * Sets the nodes through which this node joins the cluster. One seed that answers is
          * enough, and the list may include the node itself.
          *
-         * @param seeds each as {@code host:port}, {@code srv:name} or {@code file:path}. The node
-         *     resolves names and reads files periodically
+         * @param seeds each as {@code host}, {@code host:port}, {@code srv:name} or {@code
+         *     file:path}. The node resolves names and reads files periodically
          */
         public Builder seeds(String... seeds) {
             settings = settings.seeds(seeds);
@@ -186,7 +188,6 @@ public final class GossipConfig {
          * Sets the maximum size of a UDP packet, from 512 to 1,400 bytes. Lower it for a network
          * with a small MTU.
          */
-        @UnstableApi
         public Builder packetBytes(int bytes) {
             settings = settings.with(PACKET_BYTES, bytes);
             return this;
@@ -196,7 +197,6 @@ public final class GossipConfig {
          * Sets the rate above which the node delays updates, at least 16,384 bytes per second.
          * Probes are never delayed.
          */
-        @UnstableApi
         public Builder bytesPerSecond(int bytes) {
             settings = settings.with(BYTES_PER_SECOND, bytes);
             return this;
@@ -206,7 +206,6 @@ public final class GossipConfig {
          * Sets the minimum time between two anti-entropy exchanges that this node starts, from 50
          * ms to 10 min.
          */
-        @UnstableApi
         public Builder syncInterval(Duration interval) {
             settings = settings.with(SYNC_INTERVAL, interval);
             return this;
@@ -216,7 +215,6 @@ public final class GossipConfig {
          * Sets the time between two probes of the failure detector (SWIM §3.1), from 100 ms to 1
          * min.
          */
-        @UnstableApi
         public Builder probeInterval(Duration interval) {
             settings = settings.with(PROBE_INTERVAL, interval);
             return this;
@@ -226,7 +224,6 @@ public final class GossipConfig {
          * Sets the minimum time to wait for the reply to a ping, from 10 ms to a third of the probe
          * interval. On a slow network, the node waits longer by itself.
          */
-        @UnstableApi
         public Builder probeTimeout(Duration timeout) {
             settings = settings.with(PROBE_TIMEOUT, timeout);
             return this;
@@ -236,7 +233,6 @@ public final class GossipConfig {
          * Sets the number of lifelines, which are idle TCP connections to other nodes, from 0 to
          * 16. They close when a process ends, which reveals a crash immediately.
          */
-        @UnstableApi
         public Builder lifelines(int connections) {
             settings = settings.with(LIFELINES, connections);
             return this;
@@ -247,7 +243,6 @@ public final class GossipConfig {
          * declared dead, from 100 ms to 5 min. This time applies once enough nodes have confirmed
          * the suspicion (Lifeguard §IV-B). It should cover an ordinary pause of the JVM.
          */
-        @UnstableApi
         public Builder suspicionMinimum(Duration timeout) {
             settings = settings.with(SUSPICION_MINIMUM, timeout);
             return this;
@@ -257,7 +252,6 @@ public final class GossipConfig {
          * Sets how many other nodes must confirm a suspicion before {@link #suspicionMinimum}
          * applies, from 0 to 16. With fewer confirmations, the suspect gets more time.
          */
-        @UnstableApi
         public Builder suspicionConfirmations(int nodes) {
             settings = settings.with(SUSPICION_CONFIRMATIONS, nodes);
             return this;
@@ -267,7 +261,6 @@ public final class GossipConfig {
          * Sets the time after which a member that accepts connections but does not reply, such as a
          * paused process, is declared dead. It ranges from {@link #suspicionMinimum} to 1 h.
          */
-        @UnstableApi
         public Builder frozenTimeout(Duration timeout) {
             settings = settings.with(FROZEN_TIMEOUT, timeout);
             return this;
@@ -278,7 +271,6 @@ public final class GossipConfig {
          * flapping, from 0 to 100. Callers prefer other instances to those of a flapping member. 0
          * turns this off.
          */
-        @UnstableApi
         public Builder flapLimit(int failures) {
             settings = settings.with(FLAP_LIMIT, failures);
             return this;

@@ -42,6 +42,7 @@ import java.util.function.Supplier;
  *
  * @since 0.1.0
  */
+@UnstableApi
 public interface GossipDiscovery extends AutoCloseable {
     /**
      * Starts a node and returns when its port is open. To wait for other nodes, use {@link
@@ -134,7 +135,6 @@ public interface GossipDiscovery extends AutoCloseable {
      * Returns the API for registering instances on behalf of processes that do not run a node
      * themselves.
      */
-    @UnstableApi
     ExternalInstances externalInstances();
 
     /**
@@ -163,7 +163,6 @@ public interface GossipDiscovery extends AutoCloseable {
     CompletableFuture<Visibility> drain(Duration timeout);
 
     /** Returns the API for publish/subscribe and request/response messaging between nodes. */
-    @UnstableApi
     Messaging messaging();
 
     /**
@@ -171,7 +170,6 @@ public interface GossipDiscovery extends AutoCloseable {
      * member becomes suspect only if the probe fails. With this node's own address, it asks some
      * peers to probe this node.
      */
-    @UnstableApi
     void checkNow(Address address);
 
     /**
@@ -192,7 +190,6 @@ public interface GossipDiscovery extends AutoCloseable {
      * Returns diagnostic information about this node and the cluster, such as current problems and
      * counters.
      */
-    @UnstableApi
     Diagnostics diagnostics();
 
     /**

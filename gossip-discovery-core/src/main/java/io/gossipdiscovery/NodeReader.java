@@ -1,5 +1,6 @@
 package io.gossipdiscovery;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.client.NodeClient;
 
@@ -17,6 +18,7 @@ import java.io.IOException;
  *
  * @since 0.1.0
  */
+@UnstableApi
 public final class NodeReader {
 
     private final NodeClient client;

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
  *
  * @since 0.1.0
  */
+@UnstableApi
 public interface Catalog {
     /**
      * Returns a number that grows with each change. Versions of different nodes cannot be compared.
@@ -72,7 +73,6 @@ public interface Catalog {
      * @param service the case-insensitive service name. If it has a site suffix, as in {@code
      *     orders--west}, the list is empty
      */
-    @UnstableApi
     List<CatalogEntry> remote(String service);
 
     /**
@@ -80,14 +80,12 @@ public interface Catalog {
      * by lane and then by the service name in lower case. No other lookup or listing includes them.
      * Later catalogs return the same objects until they change.
      */
-    @UnstableApi
     Map<String, Map<String, List<CatalogEntry>>> lanes();
 
     /**
      * Returns the instances of one service in one of the {@link #lanes}. The service name may be in
      * any case, and may end in the {@linkplain #home local site}.
      */
-    @UnstableApi
     default List<CatalogEntry> inLane(String service, String lane) {
         ServiceName name = ServiceName.parse(service);
         String plain =
@@ -100,14 +98,12 @@ public interface Catalog {
      * Returns the other sites (clusters) in the order in which calls fail over to them. The list is
      * empty if no node links this site to another one.
      */
-    @UnstableApi
     List<Site> sites();
 
     /**
      * Returns the name of the local {@linkplain Site site}, as configured on the nodes that link it
      * to other sites. The result is empty if there is no such node.
      */
-    @UnstableApi
     Optional<String> home();
 
     /**
@@ -117,7 +113,6 @@ public interface Catalog {
      *
      * @param site the name of this site or of another one. For an unknown site, the result is 100
      */
-    @UnstableApi
     default int weightOf(String site) {
         IntStream own =
                 sites().stream()

@@ -26,13 +26,14 @@ import java.util.Optional;
  *     itself
  * @since 0.1.0
  */
+@UnstableApi
 public record CatalogEntry(
         NodeId node,
         Instance instance,
         InstanceState state,
         boolean isRegistered,
-        @UnstableApi boolean isAnswering,
-        @UnstableApi Optional<External> external) {
+        boolean isAnswering,
+        Optional<External> external) {
 
     /**
      * The details of an instance that a node {@linkplain ExternalInstances registers on behalf of
@@ -58,7 +59,6 @@ public record CatalogEntry(
     }
 
     /** Checks that no value is null. */
-    @UnstableApi
     public CatalogEntry {
         Objects.requireNonNull(node, "node");
         Objects.requireNonNull(state, "state");
@@ -70,13 +70,11 @@ public record CatalogEntry(
      * Returns whether the node {@linkplain ExternalInstances registers the instance on behalf of
      * another process} instead of running it.
      */
-    @UnstableApi
     public boolean isExternal() {
         return external.isPresent();
     }
 
     /** Returns the other {@link Site} in which the instance runs; empty if it runs in this one. */
-    @UnstableApi
     public Optional<String> site() {
         return instance.site();
     }
@@ -85,7 +83,6 @@ public record CatalogEntry(
      * Returns the number of instances that this entry stands for. This is 1, unless the entry is
      * another site's ingress proxy, which forwards calls to several instances.
      */
-    @UnstableApi
     public int instanceCount() {
         return instance.remote().map(it -> Math.max(1, it.instancesBehind())).orElse(1);
     }
@@ -95,7 +92,6 @@ public record CatalogEntry(
      * percentage. For example, at 30, the site accepts only 30 % of the calls that would normally
      * fail over to it. The weight is 100 for an instance of the local site.
      */
-    @UnstableApi
     public int siteWeight() {
         return instance.remote().map(Instance.Remote::weight).orElse(SiteLink.FULL_WEIGHT);
     }

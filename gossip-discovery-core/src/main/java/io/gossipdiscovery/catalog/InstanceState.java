@@ -12,6 +12,7 @@ import io.gossipdiscovery.annotation.UnstableApi;
  *
  * @since 0.1.0
  */
+@UnstableApi
 public enum InstanceState {
     /** A live member has registered the instance as ready for calls. */
     UP("it is up"),
@@ -38,10 +39,8 @@ public enum InstanceState {
      * The agent that registered the instance has gone or released it, but the instance may still
      * run. A last resort.
      */
-    @UnstableApi
     UNCONFIRMED("no live node registers it any more"),
     /** The instance runs in another site, and no working link confirms it. A last resort. */
-    @UnstableApi
     SITE_DISCONNECTED("its site is disconnected"),
     /** The instance is not confirmed to be running, and a check could not connect to its port. */
     UNREACHABLE("it may have stopped, and its port accepts no connection"),
@@ -50,10 +49,8 @@ public enum InstanceState {
     /** A filter of the application rejects the instance. */
     FILTERED("a filter of this application excludes it"),
     /** The instance runs in another site, and the service has a nearer one. */
-    @UnstableApi
     STANDBY("it runs in another site, and is not needed now"),
     /** The instance runs in a site that an operator has drained. A last resort for a failover. */
-    @UnstableApi
     SITE_DRAINED("its site is drained"),
     /** The load balancer could not connect to the instance. */
     EJECTED("this application could not connect to it"),

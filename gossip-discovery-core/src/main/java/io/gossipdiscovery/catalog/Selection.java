@@ -18,6 +18,7 @@ import java.util.function.Function;
  *
  * @since 0.1.0
  */
+@UnstableApi
 public final class Selection {
     private final List<Candidate<CatalogEntry>> candidates;
     private final List<CatalogEntry> entries;
@@ -31,7 +32,6 @@ public final class Selection {
      * Creates a selection from the results of its methods. Applications get selections from a
      * catalog.
      */
-    @UnstableApi
     public Selection(
             List<Candidate<CatalogEntry>> candidates,
             List<CatalogEntry> entries,
@@ -65,13 +65,11 @@ public final class Selection {
      * Returns the instances of all priorities, for a load balancer. That includes those which get
      * calls only if the others fail.
      */
-    @UnstableApi
     public List<Candidate<CatalogEntry>> candidates() {
         return candidates;
     }
 
     /** Returns the {@link #candidates}, with each instance converted by the given function. */
-    @UnstableApi
     public <T> List<Candidate<T>> candidates(Function<Instance, T> description) {
         return candidates.stream()
                 .map(it -> it.withInstance(description.apply(it.instance().instance())))
@@ -79,7 +77,6 @@ public final class Selection {
     }
 
     /** Returns the instances of the service that get no calls, each with the reason. */
-    @UnstableApi
     public Map<CatalogEntry, InstanceState> leftOut() {
         return leftOut;
     }
@@ -88,7 +85,6 @@ public final class Selection {
      * Returns the {@linkplain Catalog#remote instances in other sites} that get no calls, each with
      * the reason. These instances are not included in {@link #leftOut}.
      */
-    @UnstableApi
     public Map<CatalogEntry, InstanceState> remoteLeftOut() {
         return remoteLeftOut;
     }
@@ -96,7 +92,6 @@ public final class Selection {
     /**
      * Returns the share of the calls that goes to each other site, or empty if no calls fail over.
      */
-    @UnstableApi
     public Optional<Failover> failover() {
         return failover;
     }

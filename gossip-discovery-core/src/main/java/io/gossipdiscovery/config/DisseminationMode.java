@@ -1,10 +1,13 @@
 package io.gossipdiscovery.config;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+
 /**
  * How rumors (status and metadata updates) spread between nodes.
  *
  * @since 0.1.0
  */
+@UnstableApi
 public enum DisseminationMode {
     /** Nodes send rumors to random members. Fast, and sends no gossip while nothing changes. */
     PUSH,

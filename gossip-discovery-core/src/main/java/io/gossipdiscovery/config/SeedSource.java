@@ -1,5 +1,6 @@
 package io.gossipdiscovery.config;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Address;
 
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.List;
  * @since 0.1.0
  */
 @FunctionalInterface
+@UnstableApi
 public interface SeedSource {
     /**
      * Returns the addresses where other nodes may be. The address of this node may be among them.

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.config;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,10 +9,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
+@UnstableApi
 public final class StartFailedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /** Why the node could not start. */
+    @UnstableApi
     public enum Reason {
         /** Another program uses the port, or all ports of the range. */
         PORT_TAKEN,

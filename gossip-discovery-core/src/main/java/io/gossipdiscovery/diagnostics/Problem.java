@@ -42,6 +42,7 @@ public record Problem(
         List<String> affected) {
 
     /** How urgent a problem is. The names are those that alert rules commonly use. */
+    @UnstableApi
     public enum Severity {
         /** Something is wrong, but most calls work. The cluster page shows it in amber. */
         WARNING,

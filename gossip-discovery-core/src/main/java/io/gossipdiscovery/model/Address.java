@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
  * @param port 1 to 65535
  * @since 0.1.0
  */
-public record Address(@UnstableApi long high, @UnstableApi long low, int port)
-        implements Comparable<Address> {
+@UnstableApi
+public record Address(long high, long low, int port) implements Comparable<Address> {
     private static final long V4_PREFIX = 0xffffL;
 
     /** Groups of zeros in an IPv6 address. The longest is written as {@code ::} (RFC 5952). */
@@ -35,7 +35,6 @@ public record Address(@UnstableApi long high, @UnstableApi long low, int port)
      *
      * @throws IllegalArgumentException if the port is not 1 to 65535
      */
-    @UnstableApi
     public Address {
         if (port < 1 || port > 65535) {
             throw new IllegalArgumentException("port must be 1 to 65535, but is " + port);
@@ -47,7 +46,6 @@ public record Address(@UnstableApi long high, @UnstableApi long low, int port)
      *
      * @throws IllegalArgumentException if the port is not 1 to 65535
      */
-    @UnstableApi
     public static Address v4(int bits, int port) {
         return new Address(0, V4_PREFIX << 32 | bits & 0xffffffffL, port);
     }

@@ -305,6 +305,7 @@ public final class Instance {
     }
 
     /** Returns the service, site and id, which identify the instance in the cluster. */
+    @UnstableApi
     public Key key() {
         Key known = key;
         if (known == null) {
@@ -400,13 +401,13 @@ public final class Instance {
      * @param site the other site in which the instance runs, or empty if it runs in this one
      * @param id the id of the instance
      */
-    public record Key(String service, @UnstableApi Optional<String> site, String id) {
+    @UnstableApi
+    public record Key(String service, Optional<String> site, String id) {
         /**
          * Checks the values, and converts the service to lower case.
          *
          * @throws IllegalArgumentException if no instance can have this key
          */
-        @UnstableApi
         public Key {
             service = checkService(service).toLowerCase(Locale.ROOT);
             if (site.isPresent()) {

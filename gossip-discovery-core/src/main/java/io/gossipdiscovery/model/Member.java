@@ -19,21 +19,21 @@ import java.util.Optional;
  *     run
  * @since 0.1.0
  */
+@UnstableApi
 public record Member(
         NodeId id,
         MemberStatus status,
         long incarnation,
-        @UnstableApi Optional<NodeMetadata> metadata,
+        Optional<NodeMetadata> metadata,
         boolean isFlapping,
-        @UnstableApi boolean isUnresponsive,
-        @UnstableApi boolean isSilent) {
+        boolean isUnresponsive,
+        boolean isSilent) {
 
     /**
      * Checks the values.
      *
      * @throws IllegalArgumentException if the incarnation is negative
      */
-    @UnstableApi
     public Member {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(status, "status");
@@ -47,7 +47,6 @@ public record Member(
      * Creates a member whose {@code isFlapping} and {@code isSilent} are false, and whose {@code
      * isUnresponsive} is true if the status is SUSPECT.
      */
-    @UnstableApi
     public Member(
             NodeId id, MemberStatus status, long incarnation, Optional<NodeMetadata> metadata) {
         this(id, status, incarnation, metadata, false, status == MemberStatus.SUSPECT, false);
@@ -78,7 +77,6 @@ public record Member(
     }
 
     /** Returns a copy with other metadata. */
-    @UnstableApi
     public Member withMetadata(NodeMetadata metadata) {
         return new Member(
                 id,
@@ -99,7 +97,6 @@ public record Member(
     }
 
     /** Returns the name of the member's {@linkplain ServiceLane lane}, if it is in one. */
-    @UnstableApi
     public Optional<String> lane() {
         return Optional.ofNullable(labels().get(NodeMetadata.LANE));
     }
@@ -108,13 +105,11 @@ public record Member(
      * Appends the member's {@linkplain #lane lane} to a name, as in {@code orders@pr-42}, if it has
      * one.
      */
-    @UnstableApi
     public String withLane(String name) {
         return lane().map(it -> new ServiceLane(name, it).toString()).orElse(name);
     }
 
     /** Returns the member's own instances if it is in a {@linkplain #lane lane}. */
-    @UnstableApi
     public List<Instance> laneInstances() {
         return lane().isPresent() ? metadata.orElseThrow().instances() : List.of();
     }
@@ -124,7 +119,6 @@ public record Member(
      * that it has recently deregistered is still included, as an entry that marks the removal (a
      * tombstone).
      */
-    @UnstableApi
     public List<ExternalInstance> externalInstances() {
         return metadata.isPresent() ? metadata.get().externalInstances() : List.of();
     }
@@ -133,19 +127,16 @@ public record Member(
      * Returns the state of the member's connections to other sites (clusters), or an empty list if
      * it has none.
      */
-    @UnstableApi
     public List<SiteLink> links() {
         return metadata.isPresent() ? metadata.get().links() : List.of();
     }
 
     /** Returns the problems that the member announces about itself. */
-    @UnstableApi
     public List<NodeProblem> problems() {
         return metadata.isPresent() ? metadata.get().problems() : List.of();
     }
 
     /** Returns whether this member is live and has metadata, so the catalog lists its services. */
-    @UnstableApi
     public boolean isVisible() {
         return status.isLive() && metadata.isPresent();
     }

@@ -1,11 +1,14 @@
 package io.gossipdiscovery.model;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+
 /**
  * The status of a member. If two rumors about a member have the same incarnation (version number),
  * the status declared later in this enum wins (SWIM §4.2).
  *
  * @since 0.1.0
  */
+@UnstableApi
 public enum MemberStatus {
     /** The member answers probes, as far as this node knows. */
     ALIVE,

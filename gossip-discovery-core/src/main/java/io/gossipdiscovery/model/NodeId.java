@@ -15,9 +15,10 @@ import java.util.Objects;
  *     one with the higher number replaces the other
  * @since 0.1.0
  */
+@UnstableApi
 public record NodeId(Address address, long generation) implements Comparable<NodeId> {
     /** Upper bound for {@link #generation}. Packets with a higher value are dropped. */
-    @UnstableApi public static final long MAX_GENERATION = 1L << 62;
+    public static final long MAX_GENERATION = 1L << 62;
 
     /** Random bits appended to the start time, so that simultaneous starts get different ids. */
     private static final int RANDOM_BITS = 10;
@@ -27,7 +28,6 @@ public record NodeId(Address address, long generation) implements Comparable<Nod
      *
      * @throws IllegalArgumentException if the generation is not 1 to {@link #MAX_GENERATION}
      */
-    @UnstableApi
     public NodeId {
         Objects.requireNonNull(address, "address");
         if (generation < 1 || generation > MAX_GENERATION) {
@@ -41,7 +41,6 @@ public record NodeId(Address address, long generation) implements Comparable<Nod
      *
      * @param random distinguishes processes that start in the same millisecond
      */
-    @UnstableApi
     public static NodeId of(Address address, Instant start, int random) {
         long millis = Math.max(1, start.toEpochMilli());
         return new NodeId(address, (millis << RANDOM_BITS) + (random & (1 << RANDOM_BITS) - 1));

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * A service in a <em>lane</em>, which is a named set of preview instances that get only the
- * requests that are marked for it. Immutable.
+ * requests that have its lane header. Immutable.
  *
  * @param service the name of the service
  * @param lane the name of the lane

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.model;
 
+import io.gossipdiscovery.annotation.UnstableApi;
+
 /**
  * How many other nodes know the latest metadata of this node. Counts only confirmed receipts.
  *
@@ -7,6 +9,7 @@ package io.gossipdiscovery.model;
  * @param members number of other live nodes
  * @since 0.1.0
  */
+@UnstableApi
 public record Visibility(int seen, int members) {
     /**
      * Checks the values.

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.grpc;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.grpc.internal.GossipPolicyProvider;
 import io.gossipdiscovery.grpc.internal.InstanceSource;
@@ -30,6 +31,7 @@ import java.util.function.Predicate;
  *
  * @since 0.1.0
  */
+@UnstableApi
 public final class GossipChannels {
     private GossipChannels() {}
 

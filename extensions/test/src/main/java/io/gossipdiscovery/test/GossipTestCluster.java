@@ -1,6 +1,7 @@
 package io.gossipdiscovery.test;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.test.internal.MemoryCluster;
@@ -39,12 +40,14 @@ public interface GossipTestCluster extends AutoCloseable {
     int size();
 
     /** Returns a node by its number. It may have been stopped. */
+    @UnstableApi
     GossipDiscovery node(int node);
 
     /** Registers an instance on a node. Replaces an instance with the same service and id. */
     void register(int node, Instance instance);
 
     /** Deregisters an instance from all nodes. Returns whether any node had registered it. */
+    @UnstableApi
     boolean deregister(Instance.Key instance);
 
     /** Stops a node as {@code kill -9} does: other nodes only see that its connections close. */

@@ -96,7 +96,7 @@ final class OutlierDetector {
      * A caller is busy from this many calls in about ten seconds. Trials would cost a quieter one
      * too large a part of its calls.
      */
-    private static final double BUSY_CALLS = 50;
+    private static final double BUSY_CALLS = 80;
 
     private final SiblingBaseline group;
     private final DecayingCounter recentCalls = new DecayingCounter();

@@ -201,7 +201,7 @@ public final class Router {
         return selection;
     }
 
-    /** Returns which of the instances of a service in a lane get its marked calls. Not cached. */
+    /** Returns which of the instances of a service in a lane get its lane calls. Not cached. */
     public Selection selectInLane(List<CatalogEntry> entries) {
         return select(entries, List.of());
     }

@@ -78,19 +78,17 @@ final class DiagnosisSource {
             return Optional.empty();
         }
         SharedResult.Fetch<CanaryCheck.Result> fetch =
-                canaries.computeIfAbsent(
-                                check,
-                                any ->
-                                        new SharedResult<>(
-                                                () ->
-                                                        survey(check::includes)
-                                                                .thenApply(
-                                                                        it -> it.evaluate(check))))
+                canaries.computeIfAbsent(check, any -> new SharedResult<>(() -> run(check)))
                         .get(now);
         return fetch.isPending(now)
                 ? Optional.empty()
                 : Optional.of(
                         Objects.requireNonNullElse(fetch.now(), CanaryCheck.Result.NOT_ASKED));
+    }
+
+    private CompletableFuture<CanaryCheck.Result> run(CanaryCheck check) {
+        return survey(check::includes)
+                .thenApply(it -> it.evaluate(check, node.history().observations().crashes()));
     }
 
     private Diagnosis diagnose(@Nullable Diagnosis ofCalls) {

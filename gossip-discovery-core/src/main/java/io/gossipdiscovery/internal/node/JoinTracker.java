@@ -74,12 +74,13 @@ public final class JoinTracker {
     /** If none of the configured seeds has an address, one of them may still appear. */
     private boolean hasNoOtherSeed(List<SeedLookup> lookups, Address self) {
         List<Address> found = lookups.stream().flatMap(it -> it.addresses().stream()).toList();
-        return found.isEmpty() ? !hasConfiguredSeeds : found.stream().allMatch(self::equals);
+        return found.isEmpty()
+                ? !hasConfiguredSeeds
+                : lookups.stream().allMatch(it -> it.missing(self::equals).isEmpty());
     }
 
     private static boolean isMissing(SeedLookup seed, List<Member> members) {
-        return seed.addresses().isEmpty()
-                || !seed.addresses().stream().allMatch(it -> isLive(it, members));
+        return seed.addresses().isEmpty() || !seed.missing(it -> isLive(it, members)).isEmpty();
     }
 
     private static boolean isLive(Address address, List<Member> members) {

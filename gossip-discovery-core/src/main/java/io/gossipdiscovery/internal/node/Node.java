@@ -22,7 +22,7 @@ import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.KeySource;
 import io.gossipdiscovery.internal.transport.encryption.KeyWarnings;
-import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
+import io.gossipdiscovery.internal.transport.encryption.LaneHeaders;
 import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
 import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
@@ -332,8 +332,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         return peerSearch.explain();
     }
 
-    LaneMarks laneMarks() {
-        return new LaneMarks(cipher.keys(), config.bind().isLoopback());
+    LaneHeaders laneHeaders() {
+        return new LaneHeaders(cipher.keys(), config.bind().isLoopback());
     }
 
     public EncryptionStatus encryption() {

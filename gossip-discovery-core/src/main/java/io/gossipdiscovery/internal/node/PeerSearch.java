@@ -12,6 +12,7 @@ import io.gossipdiscovery.model.Address;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -127,10 +128,21 @@ final class PeerSearch {
                 String reason = answer.failure().isEmpty() ? "no address" : answer.failure();
                 lines.add(answer.source() + " (" + reason + ")");
             }
+            Set<Address> missing =
+                    Set.copyOf(
+                            answer.missing(
+                                    it ->
+                                            view.member(it)
+                                                    .filter(member -> member.status().isLive())
+                                                    .isPresent()));
+            Set<String> told = new HashSet<>();
             for (Address address : answer.addresses()) {
-                boolean isMember =
-                        view.member(address).filter(it -> it.status().isLive()).isPresent();
-                if (!isMember || keyWarnings.about(address, System.nanoTime()) != null) {
+                boolean hasProblem =
+                        missing.contains(address)
+                                || keyWarnings.about(address, System.nanoTime()) != null;
+                // Most default ports of a host are unused, so each reason is told once.
+                if (hasProblem
+                        && (!answer.isAnyPort() || told.add(address.host() + reason(address)))) {
                     lines.add(address + " (" + reason(address) + ")");
                 }
             }

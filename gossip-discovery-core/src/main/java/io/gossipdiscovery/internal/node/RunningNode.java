@@ -7,7 +7,7 @@ import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
-import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
+import io.gossipdiscovery.internal.transport.encryption.LaneHeaders;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.messaging.Messaging;
 import io.gossipdiscovery.model.Address;
@@ -169,9 +169,9 @@ public final class RunningNode implements GossipDiscovery {
         return diagnostics;
     }
 
-    /** Returns the marks of lanes for the keys that this node has now. */
-    public LaneMarks laneMarks() {
-        return node.laneMarks();
+    /** Returns the lane headers for the keys that this node has now. */
+    public LaneHeaders laneHeaders() {
+        return node.laneHeaders();
     }
 
     @Override

@@ -1,6 +1,9 @@
 package io.gossipdiscovery.internal.report;
 
+import io.gossipdiscovery.internal.common.BackgroundLog;
+
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
@@ -26,6 +29,8 @@ public final class SharedResult<T> {
 
     /** A reader gets a result of up to this age at once, instead of waiting for the next one. */
     static final Duration MAX_AGE = Duration.ofSeconds(5);
+
+    private static final Logger log = BackgroundLog.getLogger(SharedResult.class);
 
     /** One attempt to get the result. */
     public record Fetch<T>(CompletableFuture<T> result, long startNanos) {
@@ -88,7 +93,13 @@ public final class SharedResult<T> {
 
     private CompletableFuture<T> fetch() {
         try {
-            return source.get();
+            return source.get()
+                    .whenComplete(
+                            (result, error) -> {
+                                if (error != null) {
+                                    log.debug("Could not get a result from the members", error);
+                                }
+                            });
         } catch (IllegalStateException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -50,7 +50,7 @@ class LaneCatalogTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void unmarkedCallsGoWhereTheyGoWithoutLanes(long seed) {
+    void ordinaryCallsGoWhereTheyGoWithoutLanes(long seed) {
         Random random = new Random(seed);
         List<Member> running = new ArrayList<>();
         for (int step = 0; step < 60; step++) {

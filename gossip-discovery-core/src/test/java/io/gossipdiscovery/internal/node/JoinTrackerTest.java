@@ -51,7 +51,7 @@ class JoinTrackerTest {
 
     @Test
     void aSeedWithoutAnAddressMayStillAppear() {
-        seeds = List.of(new SeedLookup("seeds:7946", List.of(), "unknown host"));
+        seeds = List.of(new SeedLookup("seeds:7946", List.of(), "unknown host", false));
 
         tracker.update(false, false);
 
@@ -90,7 +90,7 @@ class JoinTrackerTest {
     }
 
     private static SeedLookup seed(String address) {
-        return new SeedLookup(address, List.of(Address.parse(address)), "");
+        return new SeedLookup(address, List.of(Address.parse(address)), "", false);
     }
 
     private static Member member(String address, MemberStatus status) {

@@ -2,8 +2,8 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.lane.CircuitBreakerIsolation;
+import io.gossipdiscovery.spring.internal.lane.LaneHeaderFilters;
 import io.gossipdiscovery.spring.internal.lane.Lanes;
-import io.gossipdiscovery.spring.internal.lane.MarkFilters;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -21,8 +21,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Checks the mark of a lane on each incoming request, also in an application that calls no other.
- * It keeps marked calls from opening the application's circuit breakers.
+ * Checks the lane header on each incoming request, also in an application that calls no other. It
+ * keeps lane calls from opening the application's circuit breakers.
  *
  * @since 0.1.0
  */
@@ -45,20 +45,21 @@ public final class GossipLaneAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
     static class Servlets {
-        @Bean("gossip.servletMarkFilter")
+        @Bean("gossip.servletLaneHeaderFilter")
         @ConditionalOnMissingBean
-        MarkFilters.ForServlets gossipServletMarkFilter(ObjectProvider<Lanes> lanes) {
-            return new MarkFilters.ForServlets(SingletonSupplier.of(lanes::getObject));
+        LaneHeaderFilters.ForServlets gossipServletLaneHeaderFilter(ObjectProvider<Lanes> lanes) {
+            return new LaneHeaderFilters.ForServlets(SingletonSupplier.of(lanes::getObject));
         }
     }
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
     static class WebFlux {
-        @Bean("gossip.webFluxMarkFilter")
+        @Bean("gossip.webFluxLaneHeaderFilter")
         @ConditionalOnMissingBean
-        MarkFilters.ForWebFlux gossipWebFluxMarkFilter(Lanes lanes, ApplicationContext context) {
-            return new MarkFilters.ForWebFlux(lanes, context);
+        LaneHeaderFilters.ForWebFlux gossipWebFluxLaneHeaderFilter(
+                Lanes lanes, ApplicationContext context) {
+            return new LaneHeaderFilters.ForWebFlux(lanes, context);
         }
     }
 

@@ -48,6 +48,7 @@ public class GossipDiscoveryClient implements DiscoveryClient {
      *
      * @param order position among the application's discovery clients; the lowest is asked first
      */
+    @UnstableApi
     public GossipDiscoveryClient(GossipNode node, int order, List<InstanceFilter> filters) {
         this.node = node;
         this.order = order;

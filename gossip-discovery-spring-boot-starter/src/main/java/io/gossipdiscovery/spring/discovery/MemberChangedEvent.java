@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.discovery;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Member;
 
 import org.jspecify.annotations.Nullable;
@@ -12,4 +13,5 @@ import org.jspecify.annotations.Nullable;
  * @param after the current state of the member
  * @since 0.1.0
  */
+@UnstableApi
 public record MemberChangedEvent(@Nullable Member before, Member after) {}

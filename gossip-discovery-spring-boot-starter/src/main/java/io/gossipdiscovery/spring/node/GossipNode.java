@@ -22,6 +22,7 @@ import java.util.Optional;
  *
  * @since 0.1.0
  */
+@UnstableApi
 public interface GossipNode {
 
     /** The lifecycle phase of the node. A bean that uses the node needs a higher one. */
@@ -59,7 +60,6 @@ public interface GossipNode {
      *
      * @throws StartFailedException if this call starts the node, and it cannot listen
      */
-    @UnstableApi
     Catalog awaitCatalog();
 
     /**
@@ -68,11 +68,9 @@ public interface GossipNode {
      *
      * @throws StartFailedException if this call starts the node, and it cannot listen
      */
-    @UnstableApi
     Catalog awaitCatalog(String service);
 
     /** Returns the time since the node last started, or zero if it has never run. */
-    @UnstableApi
     Duration timeSinceStart();
 
     /**
@@ -81,6 +79,5 @@ public interface GossipNode {
      *
      * @param service the service to look up, or null for all services
      */
-    @UnstableApi
     boolean isCatalogReady(@Nullable String service);
 }

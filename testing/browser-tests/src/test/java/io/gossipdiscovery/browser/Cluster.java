@@ -11,7 +11,7 @@ import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.transport.encryption.LaneMark;
+import io.gossipdiscovery.internal.transport.encryption.LaneHeader;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
@@ -140,13 +140,13 @@ final class Cluster implements AutoCloseable {
                 Map.of(NodeMetadata.LANE, lane));
     }
 
-    /** Lets the application make a call that is marked for a lane. */
+    /** Lets the application make a call that has the header of a lane. */
     void callInLane(String service, String lane, Outcome outcome) {
         LaneBalancers lanes = application.getBean(Lanes.class).balancers();
         long now = System.nanoTime();
-        LaneMark mark = LaneMark.parse(lane);
-        lanes.recorderOf(service, mark)
-                .start(lanes.pick(service, mark, List.of()).orElseThrow(), now)
+        LaneHeader laneHeader = LaneHeader.parse(lane);
+        lanes.recorderOf(service, laneHeader)
+                .start(lanes.pick(service, laneHeader, List.of()).orElseThrow(), now)
                 .end(outcome, now);
     }
 

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Makes the pictures of the documentation from a running cluster, see CONTRIBUTING.md. */
+/** Makes the pictures of the documentation from a running cluster, see testing/README.md. */
 @RequiresChromium
 @EnabledIfSystemProperty(named = "pictures", matches = "true", disabledReason = "no -Dpictures")
 class PicturesTest {

@@ -11,6 +11,7 @@ enum Dependency {
     EUREKA_SERVER(".*(eureka-server|jersey|freemarker)"),
     RESOURCE_SERVER("spring-boot-(starter-)?security|spring-security-(?!crypto)"),
     RESILIENCE4J(".*resilience4j|aspectjweaver|context-propagation"),
+    WEBFLUX("spring-(boot-)?webflux|spring-boot-http-codec"),
     CONSUL(".*consul");
 
     private final String jarPrefix;

@@ -50,7 +50,11 @@ final class ExampleCode {
             import org.springframework.security.config.annotation.web.builders.HttpSecurity;
             import org.springframework.security.core.userdetails.*;
             import org.springframework.security.provisioning.InMemoryUserDetailsManager;
+            import org.springframework.security.authentication.UserDetailsRepositoryReactiveAuthenticationManager;
+            import org.springframework.security.config.web.server.ServerHttpSecurity;
             import org.springframework.security.web.SecurityFilterChain;
+            import org.springframework.security.web.server.SecurityWebFilterChain;
+            import org.springframework.security.web.server.util.matcher.ServerWebExchangeMatchers;
         import org.springframework.web.bind.annotation.*;
         import org.springframework.web.client.*;
         import org.springframework.web.service.annotation.GetExchange;

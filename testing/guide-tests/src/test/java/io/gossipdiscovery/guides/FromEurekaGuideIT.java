@@ -41,7 +41,6 @@ class FromEurekaGuideIT extends GuideWalkthrough {
             spring.cloud.loadbalancer.cache.ttl: 500ms
             spring.cloud.loadbalancer.retry.enabled: false
             gossip.discovery.load-balancer.retry: true
-            management.endpoints.web.exposure.include: serviceregistry
             """;
 
     FromEurekaGuideIT() {
@@ -61,7 +60,7 @@ class FromEurekaGuideIT extends GuideWalkthrough {
 
         Server ordersWithBoth = start("10.0.0.8", "orders", BOTH);
         oldShop.awaitAnswersFrom("http://10.0.0.11", "http://10.0.0.8");
-        on("10.0.0.11").run(drain);
+        admin().run(drain);
         oldShop.awaitAnswersFrom("http://10.0.0.8");
         oldOrders.stop();
         admin().check(progress);

@@ -40,7 +40,7 @@ class LanesGuideIT extends GuideWalkthrough {
     }
 
     @Test
-    void onOneMachineTheNameIsTheMark() throws IOException {
+    void onOneMachineTheNameIsTheLaneHeader() throws IOException {
         build();
         Machine laptop = on("10.0.0.8");
         laptop.start("java -jar orders.jar --server.port=8081");
@@ -53,7 +53,7 @@ class LanesGuideIT extends GuideWalkthrough {
     }
 
     @Test
-    void inASharedEnvironmentTheCommandLineSignsTheMark() throws IOException {
+    void inASharedEnvironmentTheCommandLineSignsTheLaneHeader() throws IOException {
         build();
         Machine laptop = on("10.0.0.20");
         laptop.run(CREATE_KEY);
@@ -68,7 +68,7 @@ class LanesGuideIT extends GuideWalkthrough {
     }
 
     @Test
-    void aLostMarkFailsTheCheckUntilTheCallerRunsInTheLane() throws IOException {
+    void aLostLaneHeaderFailsTheCheckUntilTheCallerRunsInTheLane() throws IOException {
         build();
         buildResilientShop();
         Machine laptop = on("10.0.0.8");
@@ -76,18 +76,18 @@ class LanesGuideIT extends GuideWalkthrough {
         laptop.start("java -jar shop.jar");
         laptop.start(text("changed-orders.jar"));
         laptop.start(text("lane-services=orders"));
-        String marked = "curl -fsS -H 'Gossip-Lane: pr-42:orders' localhost:8080";
+        String inLane = "curl -fsS -H 'Gossip-Lane: pr-42:orders' localhost:8080";
         String link = "curl -fsS localhost:8084";
         laptop.awaitOutput("curl -fsS localhost:8080", "two books");
-        // A marked call before this point would fail, and could count for the first run.
+        // A lane call before this point would fail, and could count for the first run.
         laptop.awaitOutput(
                 "gossip wait shop --lane pr-42; gossip wait orders --lane pr-42", "orders");
-        assertThat(laptop.run(marked)).contains("three books");
+        assertThat(laptop.run(inLane)).contains("three books");
 
         // Each run begins right after a call that has reached the lane.
         for (String path : List.of("/limiter", "/bulkhead")) {
             String check = "gossip lane pr-42 orders --called-since " + Instant.now();
-            assertThat(laptop.run(marked + path)).contains("two books");
+            assertThat(laptop.run(inLane + path)).contains("two books");
             var lost = laptop.attempt(check);
             assertThat(lost.exitCode()).as(lost.output()).isOne();
             assertThat(lost.output()).contains("Run the direct caller in the lane too");

@@ -19,11 +19,21 @@ class OperateGuideIT extends GuideWalkthrough {
 
     @Test
     void aPasswordOpensThePageOfAResourceServerAndNothingElse() throws IOException {
-        ExampleCode.application(text("SecurityFilterChain"), "")
+        checkPassword("servlet", "SecurityFilterChain");
+    }
+
+    @Test
+    void theSameHoldsOnWebFlux() throws IOException {
+        checkPassword("reactive", "SecurityWebFilterChain");
+    }
+
+    private void checkPassword(String stack, String chain) throws IOException {
+        ExampleCode.application(text(chain), "")
                 .build(
                         network,
                         "shop.jar",
-                        Set.of(STARTER, Dependency.RESOURCE_SERVER),
+                        Set.of(STARTER, Dependency.RESOURCE_SERVER, Dependency.WEBFLUX),
+                        "spring.main.web-application-type: " + stack,
                         text("exposure"),
                         "spring.application.name: shop",
                         "spring.security.oauth2.resourceserver.jwt.jwk-set-uri: http://localhost:1/keys");

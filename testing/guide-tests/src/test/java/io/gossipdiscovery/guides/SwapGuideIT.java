@@ -2,6 +2,8 @@ package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Dependency.STARTER;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.Test;
 
 import java.util.Set;
@@ -25,9 +27,19 @@ class SwapGuideIT extends GuideWalkthrough {
                                 "orders",
                                 Set.of(STARTER),
                                 gossip,
+                                "gossip.discovery.bind.port: 7947", // as after a replacement
                                 "eureka.instance.hostname: orders.example.com");
 
         shop.awaitAnswersFrom("http://10.0.0.9");
         orders.awaitOutput("eureka.instance.hostname -> registration.host");
+        on("10.0.0.1")
+                .awaitOutput(
+                        "gossip members --cluster shop --seed 10.0.0.8,10.0.0.9 --key-file cluster.key",
+                        "10.0.0.9:7947");
+
+        // The other seed is absent, and gossip does not know this service.
+        on("10.0.0.10").run("curl -fsS localhost:8080/call/legacy");
+        shop.awaitOutput("legacy");
+        assertThat(shop.output()).doesNotContain("'legacy' was answered before");
     }
 }

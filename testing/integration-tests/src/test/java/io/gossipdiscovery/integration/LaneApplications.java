@@ -105,9 +105,9 @@ final class LaneApplications {
             return environment.getRequiredProperty("gossip.discovery.instance-id");
         }
 
-        @GetMapping("/mark")
-        String mark(@RequestHeader("Gossip-Lane") Optional<String> mark) {
-            return mark.orElse("none");
+        @GetMapping("/header")
+        String laneHeader(@RequestHeader("Gossip-Lane") Optional<String> laneHeader) {
+            return laneHeader.orElse("none");
         }
 
         @GetMapping("/broken")
@@ -292,8 +292,8 @@ final class LaneApplications {
     }
 
     /**
-     * Both gateways have a balanced route, one that removes the mark, one whose address a filter
-     * changes, and one to a fixed address.
+     * Both gateways have a balanced route, one that removes the lane header, one whose address a
+     * filter changes, and one to a fixed address.
      */
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
@@ -309,7 +309,7 @@ final class LaneApplications {
                                             .uri("lb://stock"))
                     .route(
                             r ->
-                                    r.path("/mark")
+                                    r.path("/header")
                                             .and()
                                             .query("moved")
                                             .filters(
@@ -324,7 +324,7 @@ final class LaneApplications {
                                                                                                 environment
                                                                                                                 .getRequiredProperty(
                                                                                                                         "outside")
-                                                                                                        + "/mark"));
+                                                                                                        + "/header"));
                                                                         return chain.filter(
                                                                                 exchange);
                                                                     },
@@ -332,7 +332,7 @@ final class LaneApplications {
                                                                                     .LOAD_BALANCER_CLIENT_FILTER_ORDER
                                                                             + 2))
                                             .uri("lb://shop"))
-                    .route(r -> r.path("/mark").uri(environment.getRequiredProperty("outside")))
+                    .route(r -> r.path("/header").uri(environment.getRequiredProperty("outside")))
                     .build();
         }
     }
@@ -363,7 +363,7 @@ final class LaneApplications {
                                                     environment.getRequiredProperty("outside")))
                                     .build())
                     .and(
-                            route("/mark")
+                            route("/header")
                                     .before(
                                             BeforeFilterFunctions.uri(
                                                     environment.getRequiredProperty("outside")))

@@ -105,14 +105,14 @@ class LaneBreakersTest {
         "flux, /annotation, annotation",
         "flux, /stock, gateway"
     })
-    void onlyUnmarkedCallsCountForABreaker(String application, String path, String name)
+    void onlyOrdinaryCallsCountForABreaker(String application, String path, String name)
             throws Exception {
         var caller = application.equals("mvc") ? mvc : flux;
         stock.getBean(Stock.class).isBroken = false;
 
         for (int i = 0; i < 200; i++) {
-            String mark = i % 2 == 0 ? "broken:stock" : "crashed:stock";
-            assertThat(get(caller, path, mark).statusCode()).isGreaterThanOrEqualTo(500);
+            String laneHeader = i % 2 == 0 ? "broken:stock" : "crashed:stock";
+            assertThat(get(caller, path, laneHeader).statusCode()).isGreaterThanOrEqualTo(500);
             if (i % 10 == 9) {
                 assertThat(get(caller, path).body()).isEqualTo("stock");
             }

@@ -20,7 +20,7 @@ import io.gossipdiscovery.internal.balancer.CallSeries;
 import io.gossipdiscovery.internal.report.metrics.CallGraph.Edge;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.transport.encryption.KeyRing;
-import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
+import io.gossipdiscovery.internal.transport.encryption.LaneHeaders;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
@@ -83,7 +83,7 @@ class LanesTest {
     private ConfigurableApplicationContext orders;
     private ConfigurableApplicationContext withSpringRetry;
     private List<ConfigurableApplicationContext> gateways;
-    private String mark;
+    private String laneHeader;
 
     @BeforeAll
     void start() {
@@ -122,7 +122,7 @@ class LanesTest {
                 Leaf.class,
                 "gossip.discovery.services[0].name=random",
                 "gossip.discovery.services[0].port=1");
-        mark = markOf("pr-42", "stock");
+        laneHeader = laneHeaderOf("pr-42", "stock");
         gateways.forEach(
                 it ->
                         await().atMost(LIMIT)
@@ -136,19 +136,19 @@ class LanesTest {
     }
 
     @Test
-    void markedRequestsReachTheLaneAndNoOthersDo() throws Exception {
+    void laneRequestsReachTheLaneAndNoOthersDo() throws Exception {
         List<Callable<Void>> requests = new ArrayList<>();
         for (int i = 0; i < 600; i++) {
             var gateway = gateways.get(i % 2);
-            boolean isMarked = i / 2 % 2 == 0;
+            boolean hasLaneHeader = i / 2 % 2 == 0;
             requests.add(
                     () -> {
                         var response =
-                                isMarked
-                                        ? get(gateway, "/chain/whoami", mark)
+                                hasLaneHeader
+                                        ? get(gateway, "/chain/whoami", laneHeader)
                                         : get(gateway, "/chain/whoami");
                         assertThat(response.body())
-                                .isEqualTo(isMarked ? SHARED + "@pr-42" : SHARED);
+                                .isEqualTo(hasLaneHeader ? SHARED + "@pr-42" : SHARED);
                         return null;
                     });
         }
@@ -172,14 +172,14 @@ class LanesTest {
                 "delayedWebClient",
                 "boundedElastic"
             })
-    void aWayOfCallingKeepsTheMarkAndLeavesNoneOnItsThreads(String way) throws Exception {
+    void aWayOfCallingKeepsTheLaneHeaderAndLeavesNoneOnItsThreads(String way) throws Exception {
         boolean isOfWebFlux = way.equals("delayedWebClient") || way.equals("boundedElastic");
         List<Callable<Void>> requests = new ArrayList<>();
         for (var caller : isOfWebFlux ? List.of(orders) : List.of(shop, withSpringRetry)) {
             for (int i = 0; i < 10; i++) {
                 requests.add(
                         () -> {
-                            assertThat(get(caller, "/way/" + way, mark).body())
+                            assertThat(get(caller, "/way/" + way, laneHeader).body())
                                     .isEqualTo("stock@pr-42");
                             assertThat(get(caller, "/way/" + way).body()).isEqualTo("stock");
                             return null;
@@ -190,56 +190,57 @@ class LanesTest {
     }
 
     @Test
-    void aHeaderThatIsCopiedFromAnUnmarkedRequestIsNoMark() {
+    void aHeaderThatIsCopiedFromAnOrdinaryRequestIsNoLaneHeader() {
         RestClient client = shop.getBean(RestClient.Builder.class).build();
 
         for (String missing : new String[] {null, ""}) {
             var call =
                     client.get()
-                            .uri("http://stock/mark")
+                            .uri("http://stock/header")
                             .headers(it -> it.add("Gossip-Lane", missing));
             assertThat(call.retrieve().body(String.class)).isEqualTo("none");
         }
     }
 
     @Test
-    void anExecutorThatPropagatesNothingLosesTheMark() throws Exception {
-        assertThat(get(shop, "/way/ownExecutor", mark).body()).isEqualTo("stock");
+    void anExecutorThatPropagatesNothingLosesTheLaneHeader() throws Exception {
+        assertThat(get(shop, "/way/ownExecutor", laneHeader).body()).isEqualTo("stock");
     }
 
     @Test
-    void theRequestCarriesTheMarkIfObservationsAreOff() throws Exception {
+    void theRequestCarriesTheLaneHeaderIfObservationsAreOff() throws Exception {
         String off = "management.observations.enable.all=false";
         try (var mvc = start(SERVLET, "quiet", Shop.class, off);
                 var flux = start(REACTIVE, "calm", Orders.class, off)) {
-            assertThat(get(mvc, "/way/restTemplate", mark).body()).isEqualTo("stock@pr-42");
-            assertThat(get(flux, "/way/delayedWebClient", mark).body()).isEqualTo("stock@pr-42");
+            assertThat(get(mvc, "/way/restTemplate", laneHeader).body()).isEqualTo("stock@pr-42");
+            assertThat(get(flux, "/way/delayedWebClient", laneHeader).body())
+                    .isEqualTo("stock@pr-42");
         }
     }
 
     @Test
-    void aBadMarkIsRefusedAndNotLogged(CapturedOutput output) throws Exception {
+    void aBadLaneHeaderIsRefusedAndNotLogged(CapturedOutput output) throws Exception {
         String cluster = shop.getBean(NodeLifecycle.class).cluster();
         List<String[]> bad =
                 List.of(
                         new String[] {"pr-42"},
                         new String[] {"pr-42:stock"},
                         new String[] {"pr-42:stock:"},
-                        new String[] {mark.replace("stock", "orders")},
+                        new String[] {laneHeader.replace("stock", "orders")},
                         new String[] {""},
-                        new String[] {mark.substring(0, mark.length() - 1)},
-                        new String[] {markOf("pr-43", "stock").replace("pr-43", "pr-42")},
-                        new String[] {mark, mark},
-                        new String[] {mark, "pr-43"},
-                        new String[] {mark + "," + mark},
-                        new String[] {mark + "A".repeat(4000)},
+                        new String[] {laneHeader.substring(0, laneHeader.length() - 1)},
+                        new String[] {laneHeaderOf("pr-43", "stock").replace("pr-43", "pr-42")},
+                        new String[] {laneHeader, laneHeader},
+                        new String[] {laneHeader, "pr-43"},
+                        new String[] {laneHeader + "," + laneHeader},
+                        new String[] {laneHeader + "A".repeat(4000)},
                         new String[] {sign(KEY, "another-cluster", "pr-42", "stock")},
                         new String[] {sign(EncryptionKey.generate(), cluster, "pr-42", "stock")});
         int logged = output.length();
 
-        for (String[] marks : bad) {
+        for (String[] laneHeaders : bad) {
             for (var entrance : List.of(gateways.get(0), gateways.get(1), shop, orders, stock)) {
-                var response = get(entrance, "/chain/whoami", marks);
+                var response = get(entrance, "/chain/whoami", laneHeaders);
                 assertThat(response.statusCode()).isEqualTo(400);
                 assertThat(response.headers().allValues("Cache-Control"))
                         .containsExactly("no-store");
@@ -253,7 +254,7 @@ class LanesTest {
     }
 
     @Test
-    void theMarkTravelsOnlyToThisSiteAndToTheFallback() throws Exception {
+    void theLaneHeaderTravelsOnlyToThisSiteAndToTheFallback() throws Exception {
         var link = shop.getBean(NodeLifecycle.class).discovery().externalInstances();
         link.announce(
                 new SiteLink(
@@ -266,28 +267,28 @@ class LanesTest {
                                 Integer.parseInt(Applications.port(stock)))
                         .withRemote(new Instance.Remote("us", true, true, 0)),
                 ExternalState.ELSEWHERE);
-        await().atMost(LIMIT).until(() -> get(shop, "/call/ledger/mark").statusCode() == 200);
+        await().atMost(LIMIT).until(() -> get(shop, "/call/ledger/header").statusCode() == 200);
 
-        assertThat(get(shop, "/call/ledger/mark", mark).body()).isEqualTo("none");
-        assertThat(get(shop, "/call/stock--eu/whoami", mark).body()).isEqualTo("stock@pr-42");
-        assertThat(get(shop, "/call/partner/mark", mark).body()).isEqualTo("none");
-        assertThat(get(shop, "/call/elsewhere/mark", mark).body())
+        assertThat(get(shop, "/call/ledger/header", laneHeader).body()).isEqualTo("none");
+        assertThat(get(shop, "/call/stock--eu/whoami", laneHeader).body()).isEqualTo("stock@pr-42");
+        assertThat(get(shop, "/call/partner/header", laneHeader).body()).isEqualTo("none");
+        assertThat(get(shop, "/call/elsewhere/header", laneHeader).body())
                 .as("the fallback")
-                .isEqualTo(mark);
+                .isEqualTo(laneHeader);
         for (var gateway : gateways) {
-            assertThat(get(gateway, "/mark", mark).body()).isEqualTo("none");
-            assertThat(get(gateway, "/mark?moved=1", mark).body()).isEqualTo("none");
-            assertThat(get(gateway, "/whoami", mark).body())
+            assertThat(get(gateway, "/header", laneHeader).body()).isEqualTo("none");
+            assertThat(get(gateway, "/header?moved=1", laneHeader).body()).isEqualTo("none");
+            assertThat(get(gateway, "/whoami", laneHeader).body())
                     .as("a filter has removed it")
                     .isEqualTo("stock");
-            assertThat(get(gateway, "/chain/mark", markOf("absent", "billing")).body())
-                    .isEqualTo("shop orders " + markOf("absent", "billing"));
+            assertThat(get(gateway, "/chain/header", laneHeaderOf("absent", "billing")).body())
+                    .isEqualTo("shop orders " + laneHeaderOf("absent", "billing"));
         }
     }
 
     @Test
-    void nothingListsTheLaneAndNoOutputHasTheMark(CapturedOutput output) throws Exception {
-        get(shop, "/way/restClient", mark);
+    void nothingListsTheLaneAndNoOutputHasTheLaneHeader(CapturedOutput output) throws Exception {
+        get(shop, "/way/restClient", laneHeader);
         DiscoveryClient discovery = shop.getBean(DiscoveryClient.class);
 
         assertThat(discovery.getServices())
@@ -300,15 +301,15 @@ class LanesTest {
         assertThat(get(shop, "/actuator/gossip/targets").body())
                 .contains("stock")
                 .doesNotContain("pr-42");
-        String secret = mark.substring("pr-42:stock:".length());
-        assertThat(get(shop, "/actuator/gossip?calls=true", mark).body())
+        String secret = laneHeader.substring("pr-42:stock:".length());
+        assertThat(get(shop, "/actuator/gossip?calls=true", laneHeader).body())
                 .contains("\"lane\":\"pr-42\"")
                 .doesNotContain(secret);
         assertThat(output).doesNotContain(secret);
     }
 
     @Test
-    void aLaneInstanceMarksItsOwnCalls() throws Exception {
+    void aLaneInstanceAddsTheHeaderToItsOwnCalls() throws Exception {
         try (var inLane =
                 startInLane(
                         REACTIVE,
@@ -316,18 +317,20 @@ class LanesTest {
                         "pr-7",
                         Orders.class,
                         "gossip.discovery.lane-services=billing")) {
-            String own = markOf("pr-7", "orders", "billing");
-            assertThat(get(inLane, "/chain/mark").body()).isEqualTo("orders@pr-7 " + own);
+            String own = laneHeaderOf("pr-7", "orders", "billing");
+            assertThat(get(inLane, "/chain/header").body()).isEqualTo("orders@pr-7 " + own);
             assertThat(
                             inLane.getBean(RestTemplate.class)
-                                    .getForObject("http://stock/mark", String.class))
+                                    .getForObject("http://stock/header", String.class))
                     .isEqualTo(own);
-            assertThat(get(inLane, "/chain/mark", markOf("pr-7", "tax")).body())
-                    .isEqualTo("orders@pr-7 " + markOf("pr-7", "orders", "billing", "tax"));
-            assertThat(get(inLane, "/chain/whoami", mark).body())
+            assertThat(get(inLane, "/chain/header", laneHeaderOf("pr-7", "tax")).body())
+                    .isEqualTo("orders@pr-7 " + laneHeaderOf("pr-7", "orders", "billing", "tax"));
+            assertThat(get(inLane, "/chain/whoami", laneHeader).body())
                     .isEqualTo("orders@pr-7 stock@pr-42");
-            assertThat(get(gateways.get(0), "/chain/whoami", markOf("pr-7", "billing")).body())
-                    .as("a service that the mark does not name")
+            assertThat(
+                            get(gateways.get(0), "/chain/whoami", laneHeaderOf("pr-7", "billing"))
+                                    .body())
+                    .as("a service that the lane header does not name")
                     .isEqualTo("shop orders@pr-7 stock");
             await().atMost(LIMIT)
                     .untilAsserted(
@@ -336,7 +339,7 @@ class LanesTest {
                                             .contains("shop orders@pr-7", "orders@pr-7 stock"));
         }
         awaitLane("orders", "pr-7", List::isEmpty);
-        assertThat(get(gateways.get(0), "/chain/whoami", markOf("pr-7", "billing")).body())
+        assertThat(get(gateways.get(0), "/chain/whoami", laneHeaderOf("pr-7", "billing")).body())
                 .isEqualTo(SHARED);
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(edges()).noneMatch(it -> it.contains("pr-7")));
@@ -356,7 +359,7 @@ class LanesTest {
     @Test
     void aBrokenLaneCountsForNoSharedService() throws Exception {
         for (int i = 0; i < 40; i++) {
-            String either = i < 38 ? mark : markOf("unknown", "stock");
+            String either = i < 38 ? laneHeader : laneHeaderOf("unknown", "stock");
             assertThat(get(gateways.get(i % 2), "/chain/broken", either).statusCode())
                     .isGreaterThanOrEqualTo(500);
         }
@@ -385,15 +388,16 @@ class LanesTest {
                         "gossip.discovery.instance-id=second");
         awaitLane(
                 "stock", "pr-9", it -> it.size() == 2 && it.stream().allMatch(CatalogEntry::isUp));
-        String mark = markOf("pr-9", "stock");
+        String laneHeader = laneHeaderOf("pr-9", "stock");
 
         Applications.stopServer(first);
         for (int i = 0; i < 4; i++) {
             for (String way : List.of("restClient", "webClient", "feign")) {
-                assertThat(get(shop, "/way/" + way, mark).body()).as(way).isEqualTo("second");
+                assertThat(get(shop, "/way/" + way, laneHeader).body()).as(way).isEqualTo("second");
             }
-            assertThat(get(withSpringRetry, "/way/restClient", mark).body()).isEqualTo("second");
-            assertThat(get(orders, "/way/delayedWebClient", mark).body()).isEqualTo("second");
+            assertThat(get(withSpringRetry, "/way/restClient", laneHeader).body())
+                    .isEqualTo("second");
+            assertThat(get(orders, "/way/delayedWebClient", laneHeader).body()).isEqualTo("second");
         }
 
         Applications.kill(first);
@@ -402,38 +406,39 @@ class LanesTest {
 
     @Test
     void noStateOfAPreviewLetsTheSharedCodeAnswer(CapturedOutput output) throws Exception {
-        String mark = markOf("pr-5", "stock");
-        FailingLeaf.whileStarting = () -> assertUnavailable(mark, shop);
+        String laneHeader = laneHeaderOf("pr-5", "stock");
+        FailingLeaf.whileStarting = () -> assertUnavailable(laneHeader, shop);
         assertThatThrownBy(() -> startInLane(SERVLET, "stock", "pr-5", FailingLeaf.class))
                 .hasRootCauseMessage(FailingLeaf.ERROR);
-        assertUnavailable(mark, shop);
+        assertUnavailable(laneHeader, shop);
 
         var crashing = startInLane(SERVLET, "stock", "pr-5", Leaf.class);
-        assertThat(get(shop, "/way/restClient", mark).body()).isEqualTo("stock@pr-5");
+        assertThat(get(shop, "/way/restClient", laneHeader).body()).isEqualTo("stock@pr-5");
         Applications.kill(crashing);
-        assertThat(get(shop, "/way/restClient", mark).statusCode()).isGreaterThanOrEqualTo(500);
+        assertThat(get(shop, "/way/restClient", laneHeader).statusCode())
+                .isGreaterThanOrEqualTo(500);
         awaitLane("stock", "pr-5", List::isEmpty);
         try (var late = start(SERVLET, "late", Shop.class)) {
-            assertUnavailable(mark, late);
+            assertUnavailable(laneHeader, late);
         }
         for (var gateway : gateways) {
-            assertThat(get(gateway, "/chain/whoami", mark).statusCode())
+            assertThat(get(gateway, "/chain/whoami", laneHeader).statusCode())
                     .isGreaterThanOrEqualTo(500);
-            var response = get(gateway, "/chain/whoami", markOf("pr-5", "shop"));
+            var response = get(gateway, "/chain/whoami", laneHeaderOf("pr-5", "shop"));
             assertThat(response.statusCode() + " " + response.body())
                     .startsWith("503 Calls to shop in the lane pr-5 fail");
         }
 
         startInLane(SERVLET, "stock", "pr-5", Leaf.class).close();
         awaitLane("stock", "pr-5", List::isEmpty);
-        assertUnavailable(mark, withSpringRetry);
+        assertUnavailable(laneHeader, withSpringRetry);
         assertThat(get(shop, "/way/restClient").body()).isEqualTo("stock");
         await().atMost(LIMIT)
                 .untilAsserted(
                         () -> assertThat(output).contains("Calls to stock in the lane pr-5 fail"));
     }
 
-    private Void assertUnavailable(String mark, ConfigurableApplicationContext caller)
+    private Void assertUnavailable(String laneHeader, ConfigurableApplicationContext caller)
             throws Exception {
         List<HttpResponse<String>> responses = new ArrayList<>();
         for (String way :
@@ -445,10 +450,10 @@ class LanesTest {
                         "feign",
                         "circuitBreaker",
                         "async")) {
-            responses.add(get(caller, "/way/" + way, mark));
+            responses.add(get(caller, "/way/" + way, laneHeader));
         }
-        responses.add(get(orders, "/way/delayedWebClient", mark));
-        responses.add(get(orders, "/way/boundedElastic", mark));
+        responses.add(get(orders, "/way/delayedWebClient", laneHeader));
+        responses.add(get(orders, "/way/boundedElastic", laneHeader));
         assertThat(responses)
                 .allSatisfy(
                         it ->
@@ -458,8 +463,8 @@ class LanesTest {
     }
 
     @Test
-    void aSharedInstanceRefusesARequestWhoseMarkNamesIt() throws Exception {
-        String both = markOf("pr-42", "orders", "stock");
+    void aSharedInstanceRefusesARequestWhoseLaneHeaderNamesIt() throws Exception {
+        String both = laneHeaderOf("pr-42", "orders", "stock");
 
         for (var shared : List.of(stock, orders)) {
             var response = get(shared, "/whoami", both);
@@ -471,7 +476,7 @@ class LanesTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SERVLET", "REACTIVE"})
-    void aNodeThatIsDownRefusesMarksButItsManagementPortIgnoresThem(WebApplicationType type)
+    void aNodeThatIsDownRefusesLaneHeadersButItsManagementPortIgnoresThem(WebApplicationType type)
             throws Exception {
         try (var front =
                 start(
@@ -485,12 +490,13 @@ class LanesTest {
                         "spring.cloud.loadbalancer.enabled=false")) {
             String management = front.getEnvironment().getRequiredProperty("local.management.port");
             assertThat(get(management, "/actuator/gossip", "bad").statusCode()).isEqualTo(200);
-            assertThat(get(front, "/whoami", markOf("pr-42", "front")).statusCode()).isEqualTo(503);
-            assertThat(get(front, "/whoami", mark).body()).isEqualTo("front");
+            assertThat(get(front, "/whoami", laneHeaderOf("pr-42", "front")).statusCode())
+                    .isEqualTo(503);
+            assertThat(get(front, "/whoami", laneHeader).body()).isEqualTo("front");
 
             front.getBean(NodeLifecycle.class).stop();
 
-            assertThat(get(front, "/whoami", mark).statusCode()).isEqualTo(503);
+            assertThat(get(front, "/whoami", laneHeader).statusCode()).isEqualTo(503);
             assertThat(get(front, "/whoami").body()).isEqualTo("front");
         }
     }
@@ -498,11 +504,11 @@ class LanesTest {
     @Test
     void theCallsToALaneStayInTheCallGraphAfterARestart() throws Exception {
         try (var caller = start(SERVLET, "restarted", Shop.class)) {
-            get(caller, "/way/restClient", mark);
+            get(caller, "/way/restClient", laneHeader);
             caller.getBean(NodeLifecycle.class).stop();
             caller.getBean(NodeLifecycle.class).start();
 
-            assertThat(get(caller, "/way/restClient", mark).body()).isEqualTo("stock@pr-42");
+            assertThat(get(caller, "/way/restClient", laneHeader).body()).isEqualTo("stock@pr-42");
 
             await().atMost(LIMIT)
                     .untilAsserted(() -> assertThat(edges()).contains("restarted stock@pr-42"));
@@ -518,7 +524,7 @@ class LanesTest {
     }
 
     @Test
-    void aBalancerOfTheApplicationDoesNotSendMarkedCallsPastTheLane() throws Exception {
+    void aBalancerOfTheApplicationDoesNotSendLaneCallsPastTheLane() throws Exception {
         Instance shared =
                 Instance.of(
                         "random",
@@ -532,7 +538,7 @@ class LanesTest {
                     .until(
                             () -> get(withSpringRetry, "/call/random/whoami").body(),
                             "stock"::equals);
-            for (String it : List.of(mark, markOf("absent", "random"))) {
+            for (String it : List.of(laneHeader, laneHeaderOf("absent", "random"))) {
                 assertThat(get(withSpringRetry, "/call/random/whoami", it).body())
                         .contains("a load balancer of its own");
             }
@@ -618,29 +624,29 @@ class LanesTest {
         }
     }
 
-    private String markOf(String lane, String... services) {
+    private String laneHeaderOf(String lane, String... services) {
         return sign(KEY, stock.getBean(NodeLifecycle.class).cluster(), lane, services);
     }
 
     private static String sign(String key, String cluster, String lane, String... services) {
-        return new LaneMarks(KeyRing.parse(List.of(key), cluster), false)
+        return new LaneHeaders(KeyRing.parse(List.of(key), cluster), false)
                 .create(lane, List.of(services))
                 .orElseThrow()
                 .header();
     }
 
     static HttpResponse<String> get(
-            ConfigurableApplicationContext application, String path, String... marks)
+            ConfigurableApplicationContext application, String path, String... laneHeaders)
             throws Exception {
-        return get(Applications.port(application), path, marks);
+        return get(Applications.port(application), path, laneHeaders);
     }
 
-    private static HttpResponse<String> get(String port, String path, String... marks)
+    private static HttpResponse<String> get(String port, String path, String... laneHeaders)
             throws Exception {
         var request =
                 HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                         .timeout(LIMIT);
-        Stream.of(marks).forEach(it -> request.header("Gossip-Lane", it));
+        Stream.of(laneHeaders).forEach(it -> request.header("Gossip-Lane", it));
         return CLIENT.send(request.build(), BodyHandlers.ofString());
     }
 

@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 /**
  * Prints the table of benchmarks.md that compares gossip with a Service. Both get the same calls at
  * the same time, for the same pods. Each fault strikes each pod in turn, because it is a matter of
- * luck to which pods the kept connections lead.
+ * luck to which pods the keep-alive connections lead.
  */
 @ExtendWith(KubernetesExtension.class)
 class ServiceBenchmark {
@@ -42,7 +42,7 @@ class ServiceBenchmark {
 
     private final StringBuilder table =
             new StringBuilder(
-                    "| GETs + POSTs that fail | of | gossip-discovery | `Service`, kept connections | `Service`, a new connection for each call |\n|---|---|---|---|---|\n");
+                    "| GETs + POSTs that fail | of | gossip-discovery | `Service`, keep-alive connections | `Service`, a new connection for each call |\n|---|---|---|---|---|\n");
 
     private final Shop shop;
     private final Namespace namespace;

@@ -41,7 +41,7 @@ class GeneratedFaultsTest {
     private Chain chain;
 
     @Test
-    void aFrontServiceFails() {
+    void anEdgeServiceFails() {
         generate(
                 () -> {
                     answer("gateway", () -> 500);
@@ -181,6 +181,17 @@ class GeneratedFaultsTest {
                                             && Math.abs(errorRate(it, "tax") - 0.048) < 0.005);
                 },
                 false);
+    }
+
+    @Test
+    void aBadVersionIsNamedBesideAnOldOneThatHasErrorsToo() {
+        generate(
+                () -> {
+                    answer("tax", () -> chain.chance(0.08) ? 500 : 200);
+                    chain.run(120);
+                    chain.start("tax", "1.5").fault = () -> 500;
+                    watch(30, 90, it -> says(it, "tax", "tax 1.5 fails"));
+                });
     }
 
     @Test

@@ -152,7 +152,7 @@ class GeneratedReleasesTest {
         for (int second = 2; second <= TIMEOUT && passed == NEVER; second += 2) {
             chain.run(2);
             CallSurvey survey = chain.survey(CHECK::includes);
-            CanaryCheck.Result result = survey.evaluate(CHECK);
+            CanaryCheck.Result result = survey.evaluate(CHECK, List.of());
             message = result.message();
             passed = result.passed() ? second : NEVER;
             if (isPageOpen

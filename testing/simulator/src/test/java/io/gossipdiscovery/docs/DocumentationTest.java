@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Checks the links of all pages, and that each code block of the README and the guides is tested,
- * as CONTRIBUTING.md describes.
+ * as testing/README.md describes.
  */
 class DocumentationTest {
     private static final Path ROOT = Path.of("../..");

@@ -130,7 +130,7 @@ final class IncidentRun {
     }
 
     private void watchFirstMinute(Incident fault) {
-        // The requests of a front service count too.
+        // The requests of an edge service count too.
         long calls =
                 broken.pods.stream()
                         .flatMap(it -> it.served.stream())

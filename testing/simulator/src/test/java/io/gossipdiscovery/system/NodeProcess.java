@@ -325,7 +325,7 @@ final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, Ca
     private List<SeedLookup> seeds() {
         return IntStream.of(firstSeeds)
                 .mapToObj(seed -> world.cluster.node(seed).address())
-                .map(it -> new SeedLookup(it.toString(), List.of(it), ""))
+                .map(it -> new SeedLookup(it.toString(), List.of(it), "", false))
                 .toList();
     }
 

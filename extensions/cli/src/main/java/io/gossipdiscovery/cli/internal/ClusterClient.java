@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Collection;
@@ -91,7 +92,11 @@ public final class ClusterClient {
         List<Address> seedAddresses = seeds.resolve();
         candidates.addAll(seedAddresses);
         NoAnswerException failure = null;
+        Set<String> lostHosts = new HashSet<>();
         for (Address node : candidates) {
+            if (lostHosts.contains(node.host())) {
+                continue; // each of its default ports would take another timeout
+            }
             try {
                 ClusterView view = view(node, seedAddresses.contains(node), service);
                 known.clear();
@@ -99,6 +104,9 @@ public final class ClusterClient {
                 known.addAll(view.live());
                 return view;
             } catch (NoAnswerException e) {
+                if (e.isHostLost()) {
+                    lostHosts.add(node.host());
+                }
                 // Report a refused connection only if there is no other kind of failure. Refusals
                 // are normal with the default seeds, which are a range of mostly unused local
                 // ports.
@@ -236,6 +244,13 @@ public final class ClusterClient {
 
         private NoAnswerException(String message, @Nullable IOException cause) {
             super(message, cause);
+        }
+
+        /** Only its message tells a timeout of the connection from one of a frozen process. */
+        private boolean isHostLost() {
+            return getCause() instanceof NoRouteToHostException
+                    || getCause() instanceof SocketTimeoutException it
+                            && "Connect timed out".equalsIgnoreCase(it.getMessage());
         }
 
         private boolean isRefused() {

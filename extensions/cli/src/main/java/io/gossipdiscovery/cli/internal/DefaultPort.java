@@ -17,24 +17,28 @@ public final class DefaultPort {
     }
 
     /**
-     * Normalizes a seed from the command line: removes a {@code dns:} prefix, and adds the default
-     * port if none is given.
+     * Normalizes a seed from the command line: a {@code dns:} name gets the default port, and an
+     * IPv6 address its brackets.
      */
     public static String seed(String given) {
         String text = given.strip();
         if (text.startsWith("srv:") || text.startsWith("file:")) {
             return text;
         }
-        return withPort(text.startsWith(DNS) ? text.substring(DNS.length()) : text);
+        return text.startsWith(DNS) ? withPort(text.substring(DNS.length())) : withBrackets(text);
     }
 
     /** Adds the default port to a host without one. */
-    public static String withPort(String text) {
-        if (!text.startsWith("[") && text.indexOf(':') != text.lastIndexOf(':')) {
-            return "[" + text + "]:" + DefaultSeeds.FIRST_PORT;
-        }
+    public static String withPort(String given) {
+        String text = withBrackets(given);
         return text.endsWith("]") || !text.contains(":")
                 ? text + ":" + DefaultSeeds.FIRST_PORT
+                : text;
+    }
+
+    private static String withBrackets(String text) {
+        return !text.startsWith("[") && text.indexOf(':') != text.lastIndexOf(':')
+                ? "[" + text + "]"
                 : text;
     }
 }

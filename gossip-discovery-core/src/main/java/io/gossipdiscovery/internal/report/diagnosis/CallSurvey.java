@@ -11,6 +11,7 @@ import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.report.Sentences;
+import io.gossipdiscovery.internal.report.history.TerminatedInstance;
 import io.gossipdiscovery.internal.report.metrics.CallGraph;
 import io.gossipdiscovery.internal.report.metrics.CallGraph.Edge;
 import io.gossipdiscovery.internal.report.metrics.CallGraph.FaultyInstance;
@@ -175,7 +176,7 @@ public final class CallSurvey {
      * Compares the versions of a service. The survey must have asked all members that the check
      * includes.
      */
-    public CanaryCheck.Result evaluate(CanaryCheck check) {
+    public CanaryCheck.Result evaluate(CanaryCheck check, List<TerminatedInstance> crashes) {
         List<Served> served = new ArrayList<>();
         List<FaultyInstance> avoided = new ArrayList<>();
         for (MemberCounts counts : reports) {
@@ -187,7 +188,10 @@ public final class CallSurvey {
                 faults(it.callee()).forEach(avoided::add);
             }
         }
-        return check.evaluate(catalog, served, avoided);
+        List<String> silent =
+                unanswered().filter(it -> it.status().isLive()).map(Member::name).toList();
+        return check.evaluate(
+                new CanaryCheck.Evidence(catalog, served, avoided, silent, crashes, now));
     }
 
     /** A service with a problem shows the counts that the problem states, so that the two agree. */
@@ -326,16 +330,21 @@ public final class CallSurvey {
                         .about(services, null));
     }
 
-    /** Returns a problem if no member of some application has answered. Lanes do not count. */
-    private Optional<Problem> unknownCalls() {
+    /** Returns the members of the sample that have given no valid answer. Lanes do not count. */
+    private Stream<Member> unanswered() {
         Set<String> absent =
                 missing.stream()
                         .filter(it -> it.gap() != Gap.TRUNCATED)
                         .map(Missing::member)
                         .collect(Collectors.toSet());
+        return sample.members().stream()
+                .filter(it -> it.lane().isEmpty() && absent.contains(it.name()));
+    }
+
+    /** Returns a problem if no member of some application has answered. */
+    private Optional<Problem> unknownCalls() {
         List<String> silent =
-                sample.members().stream()
-                        .filter(it -> it.lane().isEmpty() && absent.contains(it.name()))
+                unanswered()
                         .map(MemberSample::applicationOf)
                         .filter(it -> !starts.containsKey(it))
                         .distinct()

@@ -9,13 +9,17 @@ import io.gossipdiscovery.internal.balancer.CallCounts;
 import io.gossipdiscovery.internal.balancer.CallSeries;
 import io.gossipdiscovery.internal.balancer.InstanceFault;
 import io.gossipdiscovery.internal.report.Sentences;
+import io.gossipdiscovery.internal.report.history.TerminatedInstance;
 import io.gossipdiscovery.internal.report.metrics.CallGraph.FaultyInstance;
 import io.gossipdiscovery.internal.report.metrics.CallGraph.Metrics;
 import io.gossipdiscovery.internal.report.metrics.MemberCounts.Served;
 import io.gossipdiscovery.internal.report.metrics.MemberGroup;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,6 +44,12 @@ public record CanaryCheck(String service, String version, int minRequests) {
     private static final double MARGIN = 0.05;
 
     /**
+     * A crash counts against its version for this time, because the new process starts without
+     * errors.
+     */
+    private static final Duration CRASH_MEMORY = Duration.ofMinutes(5);
+
+    /**
      * The state of a check.
      *
      * @param message why the version has not passed, and what to do, or else that it has
@@ -54,6 +64,20 @@ public record CanaryCheck(String service, String version, int minRequests) {
                         Metrics.NONE,
                         Metrics.NONE);
     }
+
+    /**
+     * What a survey has found.
+     *
+     * @param silent the names of the live members that have not answered. Any of them may be a
+     *     caller that avoids the version
+     */
+    record Evidence(
+            Catalog catalog,
+            List<Served> served,
+            List<FaultyInstance> avoided,
+            List<String> silent,
+            List<TerminatedInstance> crashes,
+            Instant now) {}
 
     /** The latest requests of some instances, back to an age in seconds. */
     private record Period(CallCounts counts, int age) {
@@ -71,14 +95,16 @@ public record CanaryCheck(String service, String version, int minRequests) {
 
     /** Returns whether a member runs the version, so that a survey must ask it. */
     public boolean includes(Member member) {
-        return member.instances().stream()
-                .anyMatch(
-                        it ->
-                                it.service().equalsIgnoreCase(service)
-                                        && it.version().equals(version));
+        return member.instances().stream().anyMatch(this::isCanary);
     }
 
-    Result evaluate(Catalog catalog, List<Served> served, List<FaultyInstance> avoided) {
+    private boolean isCanary(Instance it) {
+        return it.service().equalsIgnoreCase(service) && it.version().equals(version);
+    }
+
+    Result evaluate(Evidence found) {
+        Catalog catalog = found.catalog;
+        List<Served> served = found.served;
         List<CatalogEntry> all =
                 catalog.all(service).stream()
                         .filter(it -> it.site().isEmpty() && !it.isDraining())
@@ -99,14 +125,16 @@ public record CanaryCheck(String service, String version, int minRequests) {
                 Period.of(
                         others, Math.max(ours.age, CallSeries.MINUTE), it -> it.calls() >= needed);
         Optional<String> objection =
-                missingVersion(canaries, rest, catalog)
+                crash(found)
+                        .or(() -> missingVersion(canaries, rest, catalog))
                         .or(() -> regression(ours, theirs.counts, canary))
+                        .or(() -> silence(found.silent))
                         .or(
                                 () ->
                                         canaries.stream()
                                                 .flatMap(
                                                         it ->
-                                                                unproven(it, served, avoided)
+                                                                unproven(it, served, found.avoided)
                                                                         .stream())
                                                 .findFirst())
                         .or(() -> tooFewRequests(ours, theirs.counts, needed));
@@ -138,6 +166,28 @@ public record CanaryCheck(String service, String version, int minRequests) {
     private long neededRequests(CallCounts usual) {
         double rate = rate(usual.clientErrors(), usual.calls());
         return Math.max(minRequests, Math.round(rate * (1 - rate) / Math.pow(ERROR_MARGIN, 2)));
+    }
+
+    private Optional<String> crash(Evidence found) {
+        return found.crashes.stream()
+                .filter(
+                        it ->
+                                isCanary(it.instance())
+                                        && it.at().plus(CRASH_MEMORY).isAfter(found.now))
+                .findAny()
+                .map(
+                        it ->
+                                it.instance().name()
+                                        + " has crashed in the last five minutes. Look at its log.");
+    }
+
+    private static Optional<String> silence(List<String> silent) {
+        return silent.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "No answer has come from "
+                                + names(silent.stream())
+                                + ". To check the gossip ports, run: gossip reach");
     }
 
     private Optional<String> missingVersion(
@@ -226,7 +276,7 @@ public record CanaryCheck(String service, String version, int minRequests) {
         if (recent.calls() == 0) {
             return Optional.of(
                     name
-                            + " has reported no request in the last minute. Send traffic to the service. If it has some, check the instance's gossip port, and that Spring observes http.server.requests.");
+                            + " has reported no request in the last minute. Send traffic to the service. If it has some, check that Spring observes http.server.requests.");
         }
         if (2 * recent.errors() > recent.calls()) {
             return Optional.of(name + " fails most of its requests.");

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An {@link Anomaly} among some of the callers or instances of one service.
@@ -65,13 +66,21 @@ record GroupAnomaly<T extends MemberCounts>(Anomaly anomaly, List<T> affected, L
                 (ofGroup.hasEnded ? recovered : suspects).addAll(group);
             }
         }
-        return standingOut(suspects.isEmpty() ? recovered : suspects, all.members(), metric);
+        List<T> together = suspects.isEmpty() ? recovered : suspects;
+        // If the rest has some errors too, one part may still be far worse.
+        Stream<List<T>> alone =
+                all.parts().stream()
+                        .map(MemberGroup::members)
+                        .filter(it -> together.contains(it.get(0)));
+        return Stream.concat(Stream.of(together), alone)
+                .flatMap(it -> standingOut(it, all.members(), metric).stream())
+                .findFirst();
     }
 
     /** Returns the anomaly of some members, if the others do clearly better meanwhile. */
     private static <T extends MemberCounts> Optional<GroupAnomaly<T>> standingOut(
             List<T> some, List<T> all, Metric metric) {
-        if (some.isEmpty()) {
+        if (some.isEmpty() || some.size() == all.size()) {
             return Optional.empty();
         }
         Set<NodeId> ids = some.stream().map(it -> it.member().id()).collect(Collectors.toSet());
@@ -86,7 +95,7 @@ record GroupAnomaly<T extends MemberCounts>(Anomaly anomaly, List<T> affected, L
      * ended, and a member that has hardly had a call since does not know that yet.
      */
     private static boolean areSpared(Anomaly anomaly, List<BadCallRate> others) {
-        BadCallRate own = anomaly.isOver() ? anomaly.whole : anomaly.stated;
+        BadCallRate own = anomaly.stated;
         Predicate<BadCallRate> isSimilar =
                 it -> anomaly.threshold.isReachedBy(it) && it.value() * CLEARLY_WORSE > own.value();
         BadCallRate meanwhile = NONE;

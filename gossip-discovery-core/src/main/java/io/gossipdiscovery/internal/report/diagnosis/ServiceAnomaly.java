@@ -81,11 +81,10 @@ final class ServiceAnomaly {
                                 GroupAnomaly.ofAll(counts.callers(), metric))
                         .flatMap(Optional::stream)
                         .min(ONGOING_FIRST);
-        // A front service redirects browsers in the normal course of its work.
         Optional<Anomaly> served =
-                metric == Metric.REDIRECTS
-                        ? Optional.empty()
-                        : Anomaly.among(counts.instances(), metric);
+                judgesInstances(counts, metric)
+                        ? Anomaly.among(counts.instances(), metric)
+                        : Optional.empty();
         Optional<GroupAnomaly<Served>> outliers =
                 metric == Metric.ERRORS ? failingInstances(counts.instances()) : Optional.empty();
         return Stream.concat(called.map(GroupAnomaly::anomaly).stream(), served.stream())
@@ -107,6 +106,21 @@ final class ServiceAnomaly {
                                                                         !it.isOver()
                                                                                 || chosen.isOver())
                                                         .isPresent()));
+    }
+
+    /**
+     * An edge service redirects browsers in the normal course of its work. After a rollout, only
+     * the callers remember the usual latency.
+     */
+    private static boolean judgesInstances(ServiceCounts counts, Metric metric) {
+        return switch (metric) {
+            case ERRORS, CLIENT_ERRORS -> true;
+            case REDIRECTS -> false;
+            case LATENCY ->
+                    counts.hasOtherClients()
+                            || counts.instances().series().buckets().size()
+                                    > counts.callers().series().buckets().size();
+        };
     }
 
     private static Optional<GroupAnomaly<Served>> failingInstances(MemberGroup<Served> all) {

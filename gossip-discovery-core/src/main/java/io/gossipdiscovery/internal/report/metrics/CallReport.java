@@ -120,7 +120,8 @@ public record CallReport(
         Codec.check(
                 report.services.size() <= MAX_SERVICES
                         && faults <= MAX_FAULTS
-                        && report.failures.size() <= ServedRequests.MAX_KINDS,
+                        && report.failures.stream().mapToInt(it -> it.ages().size()).sum()
+                                <= ServedRequests.MAX_FAILURES,
                 DropReason.MALFORMED);
         return report;
     }

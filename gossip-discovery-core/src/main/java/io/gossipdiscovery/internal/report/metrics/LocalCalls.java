@@ -61,7 +61,7 @@ public final class LocalCalls {
 
     /**
      * Sets the source of the calls to lanes, by names such as {@code orders@pr-42}. A node in a
-     * lane also reports its marked calls to shared services in this way. It must not block.
+     * lane also reports its lane calls to shared services in this way. It must not block.
      */
     public void setLanes(Supplier<Map<String, CallWindow>> lanes) {
         this.lanes = lanes;

@@ -21,8 +21,8 @@ public final class ServedRequests {
     /** How many failures of each class are remembered. A further one replaces the oldest. */
     private static final int REMEMBERED = 16;
 
-    /** The maximum number of kinds in a report: errors, 404s and other client errors. */
-    static final int MAX_KINDS = 3 * REMEMBERED;
+    /** The maximum number of failures in a report: errors, 404s and other client errors. */
+    static final int MAX_FAILURES = 3 * REMEMBERED;
 
     /** A longer route or name of an exception is cut off. */
     static final int MAX_CHARS = 100;
@@ -55,9 +55,8 @@ public final class ServedRequests {
     }
 
     /**
-     * The remembered failures of one kind.
-     *
-     * @param ages the seconds since each of them
+     * The remembered failures of one kind, as the seconds since each. Grouping them keeps a report
+     * small.
      */
     public record RecentFailures(Failure kind, List<Integer> ages) {}
 

@@ -41,6 +41,9 @@ public final class Joiner {
     /** One in this many rounds uses TCP, in case UDP is blocked. */
     private static final int ROUNDS_PER_TCP_ROUND = 3;
 
+    /** Further ports of one host count as further seeds. */
+    private static final int MAX_PORTS_PER_HOST = 10;
+
     private static final int INITIAL_ROUNDS = 10;
 
     private final SwimContext context;
@@ -127,13 +130,19 @@ public final class Joiner {
         TransportKind transport =
                 rounds % ROUNDS_PER_TCP_ROUND == 0 ? TransportKind.TCP : TransportKind.UDP;
         if (!hasPeers) {
-            ping(transport, pick(seeds, MAX_ADDRESSES_PER_ROUND));
+            ping(transport, pick(seeds, MAX_ADDRESSES_PER_ROUND * portsPerHost()));
             dead.removeIf(member -> seeds.contains(member.address()));
         } else if (isInitial || rounds % 2 == 0 && !missingSeeds.isEmpty()) {
             ping(transport, pick(missingSeeds, count));
             return;
         }
         pick(dead, count).forEach(it -> pingDead(transport, it));
+    }
+
+    /** A seed may stand for all default ports of its host, most of which are unused. */
+    private int portsPerHost() {
+        long hosts = seeds.stream().map(Address::host).distinct().count();
+        return (int) Math.min(MAX_PORTS_PER_HOST, seeds.size() / Math.max(1, hosts));
     }
 
     private long pauseNanos() {

@@ -123,8 +123,8 @@ public final class EncryptionKey {
         return 1 + (derive(secret, "mark")[0] & 0xff) % 255;
     }
 
-    /** Returns the signature of a lane's mark. A read-only key yields one that no node accepts. */
-    byte[] signMark(String text) {
+    /** Returns the signature of a lane header. A read-only key yields one that no node accepts. */
+    byte[] signLaneHeader(String text) {
         return derive(derive(clusterKey.getEncoded(), "lanes"), text);
     }
 

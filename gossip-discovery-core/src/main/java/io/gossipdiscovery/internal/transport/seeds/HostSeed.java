@@ -9,6 +9,7 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A seed of the form {@code host:port}, with an IP address or a name as the host. */
@@ -19,6 +20,14 @@ record HostSeed(String host, int port) implements SeedSource {
     private static final Pattern FORM = Pattern.compile("(" + NAME + "|\\[.+]):(\\d{1,5})");
 
     private static final Pattern LITERAL = Pattern.compile("[\\d.]+|\\[.+]");
+
+    /**
+     * A number alone is a port whose host was forgotten, although the JDK would take it for an
+     * address.
+     */
+    private static final Pattern HOST = Pattern.compile("(?!\\d+$)" + NAME + "|\\[.+]");
+
+    private static final int ANY_DEFAULT_PORT = 0;
 
     /**
      * Reads {@code host:port}.
@@ -38,6 +47,21 @@ record HostSeed(String host, int port) implements SeedSource {
         return new HostSeed(form.group(1), port);
     }
 
+    /** Parses a host with a port, or one without, which stands for all default ports. */
+    static HostSeed withOptionalPort(String text) {
+        return HOST.matcher(text).matches() ? new HostSeed(text, ANY_DEFAULT_PORT) : of(text);
+    }
+
+    boolean hasAnyDefaultPort() {
+        return port == ANY_DEFAULT_PORT;
+    }
+
+    private IntStream ports() {
+        return hasAnyDefaultPort()
+                ? IntStream.rangeClosed(DefaultSeeds.FIRST_PORT, DefaultSeeds.LAST_PORT)
+                : IntStream.of(port);
+    }
+
     /** Returns whether the host is an IP address, which needs no lookup. */
     boolean isLiteral() {
         return LITERAL.matcher(host).matches();
@@ -47,7 +71,7 @@ record HostSeed(String host, int port) implements SeedSource {
     public List<Address> resolve() {
         try {
             return Stream.of(InetAddress.getAllByName(host))
-                    .map(ip -> Address.of(ip, port))
+                    .flatMap(ip -> ports().mapToObj(it -> Address.of(ip, it)))
                     .toList();
         } catch (UnknownHostException e) {
             // The JDK reports "host: reason", but on Windows "reason (host)".
@@ -59,6 +83,6 @@ record HostSeed(String host, int port) implements SeedSource {
 
     @Override
     public String toString() {
-        return host + ":" + port;
+        return hasAnyDefaultPort() ? host : host + ":" + port;
     }
 }

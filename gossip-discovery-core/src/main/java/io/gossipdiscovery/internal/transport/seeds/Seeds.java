@@ -50,14 +50,17 @@ public final class Seeds implements SeedSource {
      *   <li>{@code srv:name}: the hosts and ports in the DNS SRV records of a fully qualified name.
      *   <li>{@code file:path}: a file with one seed of the forms above in each line. The rest of a
      *       line after {@code #} is a comment.
+     *   <li>{@code host}: whichever node of that machine has one of the {@link DefaultSeeds default
+     *       ports}.
      * </ul>
      *
      * @throws IllegalArgumentException if the text has none of these forms
      */
     public static SeedSource parse(String text) {
-        return text.startsWith(FILE) && text.length() > FILE.length()
-                ? new FileSeed(Path.of(text.substring(FILE.length())))
-                : parseName(text);
+        if (text.startsWith(FILE) && text.length() > FILE.length()) {
+            return new FileSeed(Path.of(text.substring(FILE.length())));
+        }
+        return text.startsWith(SRV) ? parseName(text) : HostSeed.withOptionalPort(text);
     }
 
     /** Parses a seed of the form {@code host:port} or {@code srv:name}. */
@@ -86,6 +89,11 @@ public final class Seeds implements SeedSource {
         } catch (RuntimeException e) {
             return List.of(); // resolveAll has logged the failure
         }
+    }
+
+    /** Does the same as {@link #lookUp(List)} for one seed. */
+    public static SeedLookup lookUp(String text) {
+        return SeedLookup.of(parse(text), lookUp(List.of(text)), "");
     }
 
     /** Returns the latest lookup result of each seed source. */
@@ -183,7 +191,7 @@ public final class Seeds implements SeedSource {
 
         Source(SeedSource source) {
             this.source = source;
-            answer = new SeedLookup(source.toString(), List.of(), "no answer yet");
+            answer = SeedLookup.of(source, List.of(), "no answer yet");
             if (isLiteral()) {
                 lookUp();
             }
@@ -195,7 +203,7 @@ public final class Seeds implements SeedSource {
 
         void lookUp() {
             try {
-                answer = new SeedLookup(answer.source(), List.copyOf(source.resolve()), "");
+                answer = SeedLookup.of(source, List.copyOf(source.resolve()), "");
                 if (isFailing) {
                     log.info("Found seed {} again", source);
                 }
@@ -205,7 +213,7 @@ public final class Seeds implements SeedSource {
                     return; // the node is closing
                 }
                 String failure = e.getMessage() == null ? e.toString() : e.getMessage();
-                answer = new SeedLookup(answer.source(), answer.addresses(), failure);
+                answer = SeedLookup.of(source, answer.addresses(), failure);
                 if (!isFailing) {
                     log.warn("Cannot look up seed {}: {}", source, failure);
                 }

@@ -54,4 +54,13 @@ class SeedsTest {
                 .containsExactly("on purpose: no answer", "");
         assertThat(seeds.answers().get(1).source()).isEqualTo("127.0.0.9:1");
     }
+
+    @Test
+    void aHostWithoutAPortIsReachedAtAnyDefaultPort() {
+        SeedLookup host = Seeds.lookUp("10.0.0.8");
+
+        assertThat(host.missing(any -> false)).hasSize(10).contains(Address.of("10.0.0.8", 7955));
+        assertThat(host.missing(it -> it.port() == 7947)).isEmpty();
+        assertThat(Seeds.lookUp("10.0.0.8:7946").missing(it -> it.port() == 7947)).hasSize(1);
+    }
 }

@@ -5,7 +5,7 @@ import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.metrics.ServedRequests;
 import io.gossipdiscovery.internal.report.metrics.ServedRequests.Failure;
-import io.gossipdiscovery.internal.transport.encryption.LaneMark;
+import io.gossipdiscovery.internal.transport.encryption.LaneHeader;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.micrometer.observation.Observation;
@@ -128,7 +128,7 @@ public abstract class ServedRequestHandler<C extends Observation.Context>
                 return false;
             }
         }
-        return ready.isInLane || header(context, LaneMark.HEADER) == null;
+        return ready.isInLane || header(context, LaneHeader.NAME) == null;
     }
 
     private boolean isStream(C context) {

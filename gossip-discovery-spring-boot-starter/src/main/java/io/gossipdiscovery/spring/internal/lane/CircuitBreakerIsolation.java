@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Keeps marked calls away from the Resilience4j circuit breakers of a shared application, so that a
+ * Keeps lane calls away from the Resilience4j circuit breakers of a shared application, so that a
  * broken preview opens none for everybody. Time limits and fallbacks still apply to those calls.
  *
  * <p>Spring Cloud's factories, Feign, the annotation and both gateways ask the registry for their
@@ -55,7 +55,7 @@ public final class CircuitBreakerIsolation implements BeanPostProcessor {
 
     private final boolean isInLane;
 
-    /** In a lane, every call is marked, and so the breakers count them all. */
+    /** In a lane, every call has the header, and so the breakers count them all. */
     public CircuitBreakerIsolation(boolean isInLane) {
         this.isInLane = isInLane;
     }
@@ -64,7 +64,7 @@ public final class CircuitBreakerIsolation implements BeanPostProcessor {
     public Object postProcessAfterInitialization(Object bean, String name) {
         String type = bean.getClass().getName();
         if (type.equals(FACTORY)) {
-            return mapResults(bean, true, WithMark::wrap);
+            return mapResults(bean, true, WithLaneHeader::wrap);
         }
         if (isInLane) {
             return bean;
@@ -97,11 +97,11 @@ public final class CircuitBreakerIsolation implements BeanPostProcessor {
     }
 
     /**
-     * For a marked request, returns a breaker that passes admission and outcome to a throwaway
+     * For a lane request, returns a breaker that passes admission and outcome to a throwaway
      * breaker. All other methods go to the shared one, so that no listener is lost.
      */
     private static CircuitBreaker forRequest(CircuitBreaker shared, IncomingHeaders request) {
-        if (request.mark == null) {
+        if (request.laneHeader == null) {
             return shared;
         }
         CircuitBreaker own = CircuitBreaker.of(shared.getName(), shared.getCircuitBreakerConfig());
@@ -121,33 +121,34 @@ public final class CircuitBreakerIsolation implements BeanPostProcessor {
     }
 
     /**
-     * Takes the mark to the thread on which a breaker runs its call. Spring Cloud passes the
+     * Takes the lane header to the thread on which a breaker runs its call. Spring Cloud passes the
      * observation on only for breakers that are created after the factory has received its {@code
      * ObservationRegistry}.
      */
-    private record WithMark(org.springframework.cloud.client.circuitbreaker.CircuitBreaker breaker)
+    private record WithLaneHeader(
+            org.springframework.cloud.client.circuitbreaker.CircuitBreaker breaker)
             implements org.springframework.cloud.client.circuitbreaker.CircuitBreaker {
         static @Nullable Object wrap(@Nullable Object result) {
             return result
                             instanceof
                             org.springframework.cloud.client.circuitbreaker.CircuitBreaker it
-                    ? new WithMark(it)
+                    ? new WithLaneHeader(it)
                     : result;
         }
 
         @Override
         public <T> T run(Supplier<T> call) {
-            return breaker.run(withMark(call));
+            return breaker.run(withLaneHeader(call));
         }
 
         @Override
         public <T> T run(Supplier<T> call, Function<Throwable, T> fallback) {
-            return breaker.run(withMark(call), fallback);
+            return breaker.run(withLaneHeader(call), fallback);
         }
 
-        private static <T> Supplier<T> withMark(Supplier<T> call) {
+        private static <T> Supplier<T> withLaneHeader(Supplier<T> call) {
             IncomingHeaders request = IncomingHeaders.current();
-            return request.mark == null ? call : () -> request.during(call);
+            return request.laneHeader == null ? call : () -> request.during(call);
         }
     }
 

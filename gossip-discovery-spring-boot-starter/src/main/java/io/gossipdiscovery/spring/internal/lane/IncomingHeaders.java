@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.lane;
 
-import io.gossipdiscovery.internal.transport.encryption.LaneMark;
+import io.gossipdiscovery.internal.transport.encryption.LaneHeader;
 import io.micrometer.observation.NullObservation;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
@@ -43,13 +43,13 @@ public final class IncomingHeaders {
 
     static final String ATTRIBUTE = IncomingHeaders.class.getName();
 
-    /** The mark of a lane, which has been verified. */
-    final @Nullable LaneMark mark;
+    /** The lane header, which has been verified. */
+    final @Nullable LaneHeader laneHeader;
 
     private final @Nullable String failover;
 
-    IncomingHeaders(@Nullable LaneMark mark, @Nullable String failover) {
-        this.mark = mark;
+    IncomingHeaders(@Nullable LaneHeader laneHeader, @Nullable String failover) {
+        this.laneHeader = laneHeader;
         this.failover = failover;
     }
 

@@ -8,7 +8,7 @@ import io.gossipdiscovery.internal.balancer.CallWindow;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.BackgroundLog;
-import io.gossipdiscovery.internal.transport.encryption.LaneMark;
+import io.gossipdiscovery.internal.transport.encryption.LaneHeader;
 import io.gossipdiscovery.model.ServiceLane;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
@@ -57,45 +57,51 @@ public final class LaneBalancers {
      *
      * @throws LaneException if the call needs an instance of the lane, and none is usable
      */
-    public Optional<ServiceInstance> pick(String service, LaneMark mark, List<Target> tried) {
+    public Optional<ServiceInstance> pick(
+            String service, LaneHeader laneHeader, List<Target> tried) {
         Catalog catalog = node.awaitCatalog(service);
-        return needsLane(service, mark, catalog)
+        return needsLane(service, laneHeader, catalog)
                 ? Optional.of(
-                        of(service, mark).pick(mark, catalog.inLane(service, mark.lane()), tried))
+                        of(service, laneHeader)
+                                .pick(
+                                        laneHeader,
+                                        catalog.inLane(service, laneHeader.lane()),
+                                        tried))
                 : Optional.empty();
     }
 
-    private static boolean needsLane(String service, LaneMark mark, Catalog catalog) {
+    private static boolean needsLane(String service, LaneHeader laneHeader, Catalog catalog) {
         ServiceName name = ServiceName.parse(service);
-        return mark.names(name.site().equals(catalog.home()) ? name.service() : service)
-                || !catalog.inLane(service, mark.lane()).isEmpty();
+        return laneHeader.names(name.site().equals(catalog.home()) ? name.service() : service)
+                || !catalog.inLane(service, laneHeader.lane()).isEmpty();
     }
 
-    /** Returns the balancer that learns from a marked call, wherever that call goes. */
-    public Balancer<ServiceInstance> recorderOf(String service, LaneMark mark) {
-        return of(service, mark).balancer;
+    /** Returns the balancer that learns from a lane call, wherever that call goes. */
+    public Balancer<ServiceInstance> recorderOf(String service, LaneHeader laneHeader) {
+        return of(service, laneHeader).balancer;
     }
 
     /**
-     * Refuses a marked call that the application's own load balancer would send past the lane.
+     * Refuses a lane call that the application's own load balancer would send past the lane.
      *
      * @throws LaneException if it would
      */
-    public void requireInLane(String service, LaneMark mark, ServiceInstance chosen) {
+    public void requireInLane(String service, LaneHeader laneHeader, ServiceInstance chosen) {
         Catalog catalog = node.catalog();
-        if (needsLane(service, mark, catalog)
-                && !Lanes.isAmong(chosen, catalog.inLane(service, mark.lane()))) {
-            throw of(service, mark)
+        if (needsLane(service, laneHeader, catalog)
+                && !Lanes.isAmong(chosen, catalog.inLane(service, laneHeader.lane()))) {
+            throw of(service, laneHeader)
                     .failure(
-                            mark,
+                            laneHeader,
                             "this application chooses its instances with a load balancer of its own, which does not know lanes");
         }
     }
 
     /** All lanes without instances share one balancer for each service, which bounds the memory. */
-    private LaneBalancer of(String service, LaneMark mark) {
+    private LaneBalancer of(String service, LaneHeader laneHeader) {
         Catalog catalog = node.catalog();
-        String lane = catalog.lanes().containsKey(mark.lane()) ? mark.lane() : UNKNOWN_LANE;
+        String lane =
+                catalog.lanes().containsKey(laneHeader.lane()) ? laneHeader.lane() : UNKNOWN_LANE;
         ServiceLane key = new ServiceLane(service.toLowerCase(Locale.ROOT), lane);
         if (!balancers.containsKey(key)) {
             dropEnded(catalog);
@@ -148,7 +154,7 @@ public final class LaneBalancers {
         }
 
         synchronized ServiceInstance pick(
-                LaneMark mark, List<CatalogEntry> latest, List<Target> tried) {
+                LaneHeader laneHeader, List<CatalogEntry> latest, List<Target> tried) {
             long now = System.nanoTime();
             if (latest != entries) {
                 Selection selection = router.selectInLane(latest);
@@ -170,17 +176,17 @@ public final class LaneBalancers {
                 entries = latest;
                 logged = "";
             }
-            return balancer.pick(tried, now).orElseThrow(() -> failure(mark, reasons));
+            return balancer.pick(tried, now).orElseThrow(() -> failure(laneHeader, reasons));
         }
 
         /** Logs a reason once, because a fallback of the application may hide it. */
-        synchronized RuntimeException failure(LaneMark mark, String reason) {
+        synchronized RuntimeException failure(LaneHeader laneHeader, String reason) {
             balancer.foundNoInstance(System.nanoTime());
             String text =
                     "Calls to "
                             + key.service()
                             + " in the lane "
-                            + mark.lane()
+                            + laneHeader.lane()
                             + " fail, because "
                             + reason
                             + ".";

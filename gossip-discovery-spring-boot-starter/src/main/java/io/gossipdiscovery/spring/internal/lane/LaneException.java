@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Ends a request that would otherwise get the wrong code. The {@link MarkFilters} turn it into the
- * response. A {@code ResponseStatusException} would not do, because Spring Boot hides its message.
+ * Ends a request that would otherwise get the wrong code. The {@link LaneHeaderFilters} turn it
+ * into the response. A {@code ResponseStatusException} would not do, because Spring Boot hides its
+ * message.
  */
 final class LaneException extends RuntimeException {
     private static final long serialVersionUID = 1;

@@ -4,8 +4,8 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.transport.encryption.LaneMark;
-import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
+import io.gossipdiscovery.internal.transport.encryption.LaneHeader;
+import io.gossipdiscovery.internal.transport.encryption.LaneHeaders;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
@@ -28,7 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Decides which marked requests may enter, and which mark a call has. Thread-safe. */
+/** Decides which lane requests may enter, and which lane header a call has. Thread-safe. */
 public final class Lanes {
 
     private final NodeLifecycle node;
@@ -56,11 +56,12 @@ public final class Lanes {
     }
 
     /**
-     * Returns the mark of an incoming request. This is the only place that verifies a signature.
+     * Returns the lane header of an incoming request. This is the only place that verifies a
+     * signature.
      *
      * @throws LaneException if this application must not answer the request
      */
-    LaneMark admit(Collection<String> values) {
+    LaneHeader admit(Collection<String> values) {
         RunningNode running =
                 node.runningNode()
                         .orElseThrow(
@@ -68,26 +69,27 @@ public final class Lanes {
                                         LaneException.unavailable(
                                                 application
                                                         + " is starting or stopping, and cannot check the header Gossip-Lane."));
-        LaneMark mark =
-                running.laneMarks()
+        LaneHeader laneHeader =
+                running.laneHeaders()
                         .verify(String.join(",", values))
                         .orElseThrow(
                                 () ->
                                         LaneException.badRequest(
                                                 "The header Gossip-Lane is not valid. Create it with the command gossip lane, and with the present key of the cluster."));
-        if (mark.services().isEmpty() && !running.catalog().lanes().containsKey(mark.lane())) {
-            throw LaneException.unavailable("The lane " + mark.lane() + " has no instance.");
+        if (laneHeader.services().isEmpty()
+                && !running.catalog().lanes().containsKey(laneHeader.lane())) {
+            throw LaneException.unavailable("The lane " + laneHeader.lane() + " has no instance.");
         }
         Optional<String> named =
-                mark.lane().equals(ownLane)
+                laneHeader.lane().equals(ownLane)
                         ? Optional.empty()
-                        : ownServices(running).filter(mark::names).findFirst();
+                        : ownServices(running).filter(laneHeader::names).findFirst();
         if (named.isPresent()) {
             throw LaneException.unavailable(
                     "This request is for %s in the lane %s, but has reached an instance outside that lane. An ingress and a Service do not know lanes. Open the preview by its own link instead: see \"Share a link\" in the guide \"Preview a change\" (docs/guide/lanes.md)."
-                            .formatted(named.get(), mark.lane()));
+                            .formatted(named.get(), laneHeader.lane()));
         }
-        return mark;
+        return laneHeader;
     }
 
     /**
@@ -103,23 +105,23 @@ public final class Lanes {
                         properties.services().stream().map(ServiceProperties::name),
                         running.registered().stream().map(Instance::service))
                 .flatMap(names -> names)
-                .filter(it -> it != null && LaneMarks.canName(it));
+                .filter(it -> it != null && LaneHeaders.canName(it));
     }
 
     /**
-     * Returns the mark of a call: its own, or else that of the incoming request. An application in
-     * a lane adds its own services under test, unless the mark is for another lane. The receiver
-     * verifies a mark that the application has put on the call.
+     * Returns the lane header of a call: its own, or else that of the incoming request. An
+     * application in a lane adds its own services under test, unless the lane header is for another
+     * lane. The receiver verifies a lane header that the application has put on the call.
      *
      * @param onCall the values of the header on the outgoing request. They may be null or blank if
      *     the application copies headers from requests that lack them
      */
-    public @Nullable LaneMark markOf(
+    public @Nullable LaneHeader laneHeaderOf(
             @Nullable Collection<String> onCall, IncomingHeaders incoming) {
-        LaneMark given =
+        LaneHeader given =
                 onCall != null && onCall.stream().anyMatch(StringUtils::hasText)
-                        ? LaneMark.parse(String.join(",", onCall))
-                        : incoming.mark;
+                        ? LaneHeader.parse(String.join(",", onCall))
+                        : incoming.laneHeader;
         if (ownLane == null || given != null && !given.lane().equals(ownLane)) {
             return given;
         }
@@ -127,19 +129,21 @@ public final class Lanes {
         List<String> services = new ArrayList<>(properties.laneServices());
         ownServices(running).forEach(services::add);
         services.addAll(given == null ? List.of() : given.services());
-        return running.laneMarks()
+        return running.laneHeaders()
                 .create(ownLane, services)
                 .orElseThrow(
                         () ->
                                 LaneException.unavailable(
-                                        "The lane " + ownLane + " has no key to sign its mark."));
+                                        "The lane "
+                                                + ownLane
+                                                + " has no key to sign its lane header."));
     }
 
     /**
-     * Returns whether an instance may see the mark, which is a credential. Only this site's
+     * Returns whether an instance may see the lane header, which is a credential. Only this site's
      * instances and the fallback may. Clients wrap or replace instances, so addresses are compared.
      */
-    public boolean mayReceiveMark(ServiceInstance instance, String lane) {
+    public boolean mayReceiveLaneHeader(ServiceInstance instance, String lane) {
         if (ServiceInstances.isRemote(instance)) {
             return false;
         }

@@ -37,7 +37,7 @@ public final class OtherRegistryCheck implements BeanFactoryPostProcessor {
                         PREFIX + ".lane",
                         "is set, but this application would also register through "
                                 + type.getSimpleName()
-                                + ", and would get unmarked calls from there",
+                                + ", and would get ordinary calls from there",
                         "Turn that registration off, for example with eureka.client.register-with-eureka=false or spring.cloud.consul.discovery.register=false.");
             }
         }

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.internal.transport.encryption.LaneMark;
+import io.gossipdiscovery.internal.transport.encryption.LaneHeader;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
 import io.gossipdiscovery.spring.internal.lane.Lanes;
@@ -33,8 +33,7 @@ import java.util.Objects;
  *   <li>{@code Gossip-Failover} prevents calls from looping between sites. A call to another site
  *       carries the service name in it. While an application handles such a request, its own calls
  *       to that service do not fail over.
- *   <li>{@code Gossip-Lane} carries the mark of a lane. It is removed unless the instance may see
- *       it.
+ *   <li>{@code Gossip-Lane} carries the lane header. It is removed unless the instance may see it.
  * </ul>
  */
 public final class CallHeaders {
@@ -52,11 +51,15 @@ public final class CallHeaders {
                 && service.equalsIgnoreCase(headers.getFirst(IncomingHeaders.FAILOVER));
     }
 
-    /** Returns the mark of a call. A gateway's own filters may have removed the incoming mark. */
-    static @Nullable LaneMark markOf(Lanes lanes, Request<?> request, IncomingHeaders incoming) {
+    /**
+     * Returns the lane header of a call. A gateway's own filters may have removed the incoming
+     * mark.
+     */
+    static @Nullable LaneHeader laneHeaderOf(
+            Lanes lanes, Request<?> request, IncomingHeaders incoming) {
         HttpHeaders headers = headersOf(request);
-        return lanes.markOf(
-                headers == null ? null : headers.get(LaneMark.HEADER),
+        return lanes.laneHeaderOf(
+                headers == null ? null : headers.get(LaneHeader.NAME),
                 GatewayAttempts.isGateway(request) ? IncomingHeaders.NONE : incoming);
     }
 
@@ -69,22 +72,24 @@ public final class CallHeaders {
      * Returns the headers to replace in a call. An empty list removes a header.
      *
      * @param instance null if no load balancer has chosen where the call goes
-     * @param marks the values of {@code Gossip-Lane} that the call has so far
+     * @param laneHeaders the values of {@code Gossip-Lane} that the call has so far
      */
     Map<String, List<String>> changes(
             @Nullable ServiceInstance instance,
-            @Nullable Collection<String> marks,
+            @Nullable Collection<String> laneHeaders,
             IncomingHeaders incoming) {
-        LaneMark mark = lanes.markOf(marks, incoming);
+        LaneHeader laneHeader = lanes.laneHeaderOf(laneHeaders, incoming);
         boolean isRemote = instance != null && ServiceInstances.isRemote(instance);
-        if (mark == null && marks == null && !isRemote) {
+        if (laneHeader == null && laneHeaders == null && !isRemote) {
             return Map.of();
         }
         Map<String, List<String>> changes = new HashMap<>();
         changes.put(
-                LaneMark.HEADER,
-                mark != null && instance != null && lanes.mayReceiveMark(instance, mark.lane())
-                        ? List.of(mark.header())
+                LaneHeader.NAME,
+                laneHeader != null
+                                && instance != null
+                                && lanes.mayReceiveLaneHeader(instance, laneHeader.lane())
+                        ? List.of(laneHeader.header())
                         : List.of());
         if (isRemote) {
             changes.put(
@@ -96,7 +101,7 @@ public final class CallHeaders {
 
     /**
      * Returns the headers for a gateway's call. After the load balancer, a filter or a forward to
-     * another route may have sent it to a host that must not see the mark.
+     * another route may have sent it to a host that must not see the lane header.
      */
     HttpHeaders ofGateway(HttpHeaders headers, Map<String, Object> attributes) {
         Attempt latest = GatewayAttempts.latest(attributes);
@@ -119,7 +124,7 @@ public final class CallHeaders {
     private HttpHeaders changed(
             HttpHeaders headers, @Nullable ServiceInstance instance, IncomingHeaders incoming) {
         Map<String, List<String>> changes =
-                changes(instance, headers.get(LaneMark.HEADER), incoming);
+                changes(instance, headers.get(LaneHeader.NAME), incoming);
         if (changes.isEmpty()) {
             return headers;
         }
@@ -167,18 +172,18 @@ public final class CallHeaders {
         }
 
         /**
-         * Writes the mark before the load balancer runs. The later steps see no Reactor context,
-         * and a retry may run them on another thread.
+         * Writes the lane header before the load balancer runs. The later steps see no Reactor
+         * context, and a retry may run them on another thread.
          */
-        ClientRequest withMark(ClientRequest request, ContextView context) {
-            LaneMark mark =
-                    writer.lanes.markOf(
-                            request.headers().get(LaneMark.HEADER),
+        ClientRequest withLaneHeader(ClientRequest request, ContextView context) {
+            LaneHeader laneHeader =
+                    writer.lanes.laneHeaderOf(
+                            request.headers().get(LaneHeader.NAME),
                             IncomingHeaders.current(context));
-            return mark == null
+            return laneHeader == null
                     ? request
                     : ClientRequest.from(request)
-                            .headers(it -> it.set(LaneMark.HEADER, mark.header()))
+                            .headers(it -> it.set(LaneHeader.NAME, laneHeader.header()))
                             .build();
         }
 

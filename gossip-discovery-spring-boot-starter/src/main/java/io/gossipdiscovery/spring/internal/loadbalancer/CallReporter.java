@@ -7,7 +7,7 @@ import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.common.BackgroundLog;
-import io.gossipdiscovery.internal.transport.encryption.LaneMark;
+import io.gossipdiscovery.internal.transport.encryption.LaneHeader;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
 import io.gossipdiscovery.spring.internal.lane.Lanes;
@@ -114,17 +114,19 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     }
 
     /**
-     * Returns the balancer that learns from a call. A marked call says nothing about the shared
+     * Returns the balancer that learns from a call. A lane call says nothing about the shared
      * service.
      */
-    private Balancer<ServiceInstance> balancerOf(@Nullable LaneMark mark) {
-        return mark == null ? balancer : lanes.balancers().recorderOf(service.service(), mark);
+    private Balancer<ServiceInstance> balancerOf(@Nullable LaneHeader laneHeader) {
+        return laneHeader == null
+                ? balancer
+                : lanes.balancers().recorderOf(service.service(), laneHeader);
     }
 
-    private @Nullable LaneMark markOf(@Nullable Request<?> request) {
+    private @Nullable LaneHeader laneHeaderOf(@Nullable Request<?> request) {
         return request == null
                 ? null
-                : CallHeaders.markOf(lanes, request, IncomingHeaders.current());
+                : CallHeaders.laneHeaderOf(lanes, request, IncomingHeaders.current());
     }
 
     @Override
@@ -145,9 +147,9 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         if (instance == null) {
             return;
         }
-        LaneMark mark = markOf(request);
-        if (mark != null && !trustsChoices) {
-            lanes.balancers().requireInLane(service.service(), mark, instance);
+        LaneHeader laneHeader = laneHeaderOf(request);
+        if (laneHeader != null && !trustsChoices) {
+            lanes.balancers().requireInLane(service.service(), laneHeader, instance);
         }
         if (service.isFallback(instance)) {
             service.fallbackCalls.increment();
@@ -163,9 +165,9 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
             // Do not track a WebSocket as a call: it lasts until the user disconnects, and the
             // gateway does not report whether it could connect. Open a test connection to the
             // instance instead.
-            balancerOf(mark).requestCheck(instance, now);
+            balancerOf(laneHeader).requestCheck(instance, now);
         } else {
-            running.put(request, new Started(balancerOf(mark).start(instance, now), origin));
+            running.put(request, new Started(balancerOf(laneHeader).start(instance, now), origin));
         }
         log.update();
     }
@@ -177,7 +179,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         Response<ServiceInstance> chosen = completion.getLoadBalancerResponse();
         if (completion.status() == CompletionContext.Status.DISCARD
                 && (chosen == null || chosen.getServer() == null)
-                && markOf(request) == null) {
+                && laneHeaderOf(request) == null) {
             balancer.foundNoInstance(System.nanoTime());
             service.answeredBy(null);
             log.update();

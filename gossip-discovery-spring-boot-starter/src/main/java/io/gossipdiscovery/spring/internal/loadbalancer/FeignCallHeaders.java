@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import feign.Request;
 
-import io.gossipdiscovery.internal.transport.encryption.LaneMark;
+import io.gossipdiscovery.internal.transport.encryption.LaneHeader;
 import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
 
 import org.springframework.cloud.client.ServiceInstance;
@@ -27,7 +27,7 @@ public final class FeignCallHeaders implements LoadBalancerFeignRequestTransform
         Map<String, List<String>> changes =
                 writer.changes(
                         instance,
-                        request.headers().get(LaneMark.HEADER),
+                        request.headers().get(LaneHeader.NAME),
                         IncomingHeaders.current());
         if (changes.isEmpty()) {
             return request;

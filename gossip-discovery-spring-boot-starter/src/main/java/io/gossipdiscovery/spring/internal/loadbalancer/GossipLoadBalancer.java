@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.CandidateSubset;
 import io.gossipdiscovery.internal.balancer.Target;
-import io.gossipdiscovery.internal.transport.encryption.LaneMark;
+import io.gossipdiscovery.internal.transport.encryption.LaneHeader;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
 import io.gossipdiscovery.spring.internal.lane.Lanes;
@@ -34,7 +34,8 @@ import java.util.Optional;
  * Chooses the instance for each call, and passes it to Spring's round-robin balancer as a list of
  * one. The application's {@link ServiceInstanceListSupplier} chain runs first, so hints, API
  * versions, sticky sessions and weights work as usual. The {@link Balancer} then chooses among the
- * remaining instances. A call that is marked for a lane with this service skips both. Thread-safe.
+ * remaining instances. A call that has the header of a lane with this service skips both.
+ * Thread-safe.
  */
 final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     private final ServiceBalancer service;
@@ -122,8 +123,11 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
                         context -> {
                             IncomingHeaders incoming = IncomingHeaders.current(context);
                             Attempt attempt = attempt(request, resent, context, incoming);
-                            LaneMark mark = CallHeaders.markOf(lanes, request, incoming);
-                            return mark == null ? choose(attempt) : chooseInLane(attempt, mark);
+                            LaneHeader laneHeader =
+                                    CallHeaders.laneHeaderOf(lanes, request, incoming);
+                            return laneHeader == null
+                                    ? choose(attempt)
+                                    : chooseInLane(attempt, laneHeader);
                         })
                 .flux();
     }
@@ -132,7 +136,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
      * Asks the lane again after a shared instance has been chosen. On an event loop, only that
      * choice waits for a starting node to learn the cluster.
      */
-    private Mono<List<ServiceInstance>> chooseInLane(Attempt attempt, LaneMark mark) {
+    private Mono<List<ServiceInstance>> chooseInLane(Attempt attempt, LaneHeader laneHeader) {
         Mono<List<ServiceInstance>> inLane =
                 Mono.defer(
                                 () ->
@@ -140,7 +144,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
                                                 lanes.balancers()
                                                         .pick(
                                                                 service.service(),
-                                                                mark,
+                                                                laneHeader,
                                                                 attempt.tried)))
                         // The suppliers have not run, so they have allowed no shared instance.
                         .map(it -> List.of(remember(attempt, it, List.of())));

@@ -39,7 +39,8 @@ public class RetryingWebClientFilter extends ReactorLoadBalancerExchangeFilterFu
 
     @Override
     public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
-        return Mono.deferContextual(context -> send(headers.withMark(request, context), next));
+        return Mono.deferContextual(
+                context -> send(headers.withLaneHeader(request, context), next));
     }
 
     @Override

@@ -35,6 +35,8 @@ public class SpringRetryWebClientFilter extends RetryableLoadBalancerExchangeFil
                 context ->
                         WebClientAttempt.of(
                                 null,
-                                () -> super.filter(headers.withMark(request, context), next)));
+                                () ->
+                                        super.filter(
+                                                headers.withLaneHeader(request, context), next)));
     }
 }

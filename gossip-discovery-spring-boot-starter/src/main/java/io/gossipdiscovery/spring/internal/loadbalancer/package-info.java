@@ -10,7 +10,7 @@
  *       failures with {@code ConnectionCheck}, and logs events through {@code BalancerNodeAdapter}.
  *   <li>The {@code Retrying} classes retry safe requests as {@code Retry} allows, using {@code
  *       ClientRetry} for HTTP clients and {@code GatewayAttempts} for gateways.
- *   <li>{@code CallHeaders} keeps calls from looping between sites, and passes on the marks of
+ *   <li>{@code CallHeaders} keeps calls from looping between sites, and passes on the headers of
  *       lanes.
  * </ul>
  */

@@ -19,7 +19,7 @@ import static io.gossipdiscovery.spring.internal.properties.InvalidGossipPropert
 import io.gossipdiscovery.internal.config.InvalidSettingException;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.Setting;
-import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
+import io.gossipdiscovery.internal.transport.encryption.LaneHeaders;
 import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.NodeMetadata;
@@ -167,8 +167,8 @@ public final class ConfigMapping {
         } catch (IllegalArgumentException e) {
             throw new InvalidGossipPropertyException(
                     property,
-                    "is '" + text + "', which is not of the form host:port",
-                    "Write a host name or IP address and a port, such as 10.0.0.8:7946 or"
+                    "is '" + text + "', which is not of the form host or host:port",
+                    "Write a host name or IP address and an optional port, such as 10.0.0.8:7946 or"
                             + " [fd00::8]:7946. Other forms are dns:name for all addresses of a"
                             + " name, srv:name for DNS SRV records, and file:path for a file with"
                             + " one seed per line.");
@@ -220,7 +220,7 @@ public final class ConfigMapping {
                     "is '" + lane + "', which is not the name of a lane",
                     ServiceLane.NAME_RULE);
         }
-        if (!properties.laneServices().stream().allMatch(LaneMarks::canName)) {
+        if (!properties.laneServices().stream().allMatch(LaneHeaders::canName)) {
             throw new InvalidGossipPropertyException(
                     PREFIX + ".lane-services",
                     "is " + properties.laneServices() + ", which is not a list of service names",

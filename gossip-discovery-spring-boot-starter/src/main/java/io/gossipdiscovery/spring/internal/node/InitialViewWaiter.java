@@ -116,6 +116,12 @@ public final class InitialViewWaiter {
      * @param service the service that is looked up, or null for all services
      */
     public void await(@Nullable String service) {
+        // A seed may be absent for good, which says nothing about the lookups of a joined node.
+        if (!needsNoWarning
+                && elapsed().compareTo(limit(joinTimeout)) >= 0
+                && node.diagnostics().joinStatus().hasView()) {
+            needsNoWarning = true;
+        }
         while (!isReady(service) && canBlock()) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
@@ -124,8 +130,6 @@ public final class InitialViewWaiter {
         }
         if (!node.diagnostics().joinStatus().hasView() || isViewIncomplete(service)) {
             warn(service);
-        } else if (elapsed().compareTo(limit(joinTimeout)) >= 0 && !isViewIncomplete(null)) {
-            needsNoWarning = true;
         }
     }
 

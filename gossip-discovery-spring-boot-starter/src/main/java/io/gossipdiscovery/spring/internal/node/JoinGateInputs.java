@@ -65,13 +65,13 @@ record JoinGateInputs(RunningNode node, List<String> readySeeds, boolean hasFall
         // Resolve the seeds from the configuration again, because their cached addresses can be 30
         // s old. Then add the cached addresses from SeedSource beans, which follow the configured
         // seeds in the node's list.
+        List<String> configured = node.diagnostics().config().seeds();
         return Stream.concat(
-                        Seeds.lookUp(node.diagnostics().config().seeds()).stream(),
-                        node.diagnostics().seeds().stream()
-                                .skip(node.diagnostics().config().seeds().size())
-                                .flatMap(it -> it.addresses().stream()))
+                        configured.stream().map(Seeds::lookUp),
+                        node.diagnostics().seeds().stream().skip(configured.size()))
+                .flatMap(seed -> seed.missing(it -> !isSelf(it) && isMember(it)).stream())
                 .distinct()
-                .anyMatch(it -> !isSelf(it) && !isMember(it) && !refuses(it));
+                .anyMatch(it -> !isSelf(it) && !refuses(it));
     }
 
     @Override

@@ -7,7 +7,7 @@ import io.gossipdiscovery.internal.config.SecurityConfig;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.KeySource;
-import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
+import io.gossipdiscovery.internal.transport.encryption.LaneHeaders;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.spring.internal.properties.FileProperty;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
@@ -49,12 +49,12 @@ final class SecurityMapping {
                         () -> new KeySource(config).read());
         String lane = config.labels().get(NodeMetadata.LANE);
         if (lane != null
-                && new LaneMarks(keys, config.bind().isLoopback())
+                && new LaneHeaders(keys, config.bind().isLoopback())
                         .create(lane, List.of())
                         .isEmpty()) {
             throw new InvalidGossipPropertyException(
                     PREFIX + ".lane",
-                    "is set, but beyond loopback, lanes need a key that signs their marks",
+                    "is set, but beyond loopback, lanes need a key that signs their headers",
                     "Set "
                             + PREFIX
                             + ".security.key in all applications. "

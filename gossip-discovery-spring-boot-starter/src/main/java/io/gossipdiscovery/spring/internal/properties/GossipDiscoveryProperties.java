@@ -28,13 +28,14 @@ import java.util.Map;
  *     intervals. 'auto' means 'local' if the node listens on loopback, else 'lan'.
  * @param bind Address and port at which this node listens.
  * @param advertise Address and port at which other nodes reach this one.
- * @param seeds Nodes that this node contacts first, as host:port, dns:name, srv:name or file:path.
- *     Default is ports 7946 to 7955 of this machine if the node listens on loopback, else none.
+ * @param seeds Nodes that this node contacts first, as host, host:port, dns:name, srv:name or
+ *     file:path. Default is ports 7946 to 7955 of this machine if the node listens on loopback,
+ *     else none.
  * @param join How long the application waits for other nodes at startup.
  * @param region Region in which this application runs. Callers see it as metadata 'region'.
  * @param zone Availability zone in which this application runs. Callers see it as metadata 'zone'.
  * @param lane Lane in which this application runs, such as 'pr-42'. It then gets only the requests
- *     that are marked for that lane. Lanes are experimental.
+ *     that have its lane header. Lanes are experimental.
  * @param laneServices Further services under test in this application's lane. Its calls, and those
  *     that they cause, fail instead of reaching a shared instance of these services.
  * @param serviceName Name under which callers find this application. Default is

@@ -37,7 +37,7 @@ record LaneCheck(String lane, List<String> services, Instant since) {
     private static final String COUNTS =
             "%s: %s of %s calls failed. Redirects: %s. Client errors (4xx): %s. Over 1 s: %s. Still waiting: %s.";
     private static final String NOT_CALLED =
-            "No caller has reported a call to %s, so the tests may have reached the shared code. A caller can lose the mark on another thread. Run the direct caller in the lane too, because an instance in a lane marks all its calls. If that caller is the front service, test through its link, and do not name it in this check.";
+            "No caller has reported a call to %s, so the tests may have reached the shared code. A caller can lose the lane header on another thread. Run the direct caller in the lane too, because an instance in a lane adds the header to all its calls. If that caller is the edge service, test through its link, and do not name it in this check.";
     private static final String TOO_YOUNG =
             "No instance of %s has been running since the given time, so its calls are unknown. Has it crashed or restarted, or is a name misspelled?";
 

@@ -4,11 +4,12 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
+import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
 import io.gossipdiscovery.internal.report.Sentences;
 import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.KeySource;
-import io.gossipdiscovery.internal.transport.encryption.LaneMark;
-import io.gossipdiscovery.internal.transport.encryption.LaneMarks;
+import io.gossipdiscovery.internal.transport.encryption.LaneHeader;
+import io.gossipdiscovery.internal.transport.encryption.LaneHeaders;
 import io.gossipdiscovery.model.ServiceLane;
 
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ import java.util.Map;
 @Command(
         name = "lane",
         description = {
-            "Prints the header that marks a request for a lane. That needs the key of the cluster.",
+            "Prints the header that sends a request to a lane. That needs the key of the cluster.",
             "No shared instance of the given services answers a request with that header.",
             "The header is a credential that is valid for as long as that key is.",
             "The answer is no if the lane lacks one of the services, but the header is still printed."
@@ -53,7 +54,7 @@ final class LaneCommand extends ClusterCommand {
         if (!ServiceLane.isName(lane)) {
             throw gossip.wrongUsage("That is not the name of a lane. " + ServiceLane.NAME_RULE);
         }
-        if (!services.stream().allMatch(LaneMarks::canName)) {
+        if (!services.stream().allMatch(LaneHeaders::canName)) {
             throw gossip.wrongUsage(
                     "The name of a service consists of letters, digits, dots, hyphens and underscores. Separate several names by spaces.");
         }
@@ -67,8 +68,8 @@ final class LaneCommand extends ClusterCommand {
         // A node's answer proves that the key and the name of the cluster are right.
         ClusterView view = cluster.view();
         KeyRing keys = new KeySource(cluster.config()).readForClient();
-        LaneMark mark =
-                new LaneMarks(keys, view.node().isLoopback())
+        LaneHeader laneHeader =
+                new LaneHeaders(keys, view.node().isLoopback())
                         .create(lane, services)
                         .orElseThrow(
                                 () ->
@@ -86,14 +87,14 @@ final class LaneCommand extends ClusterCommand {
                             + lane
                             + " has no instance of "
                             + Answer.names(missing)
-                            + ", so marked requests that need one fail."
+                            + ", so lane requests that need one fail."
                             + (inLane == null
                                     ? Sentences.suggestion(lane, catalog.lanes().keySet())
                                     : " It has " + Answer.names(inLane.keySet()) + "."));
         }
         return new Answer(
                 missing.isEmpty(),
-                Map.of(LaneMark.HEADER, mark.header()),
-                List.of(LaneMark.HEADER + ": " + mark.header()));
+                Map.of(LaneHeader.NAME, laneHeader.header()),
+                List.of(LaneHeader.NAME + ": " + laneHeader.header()));
     }
 }

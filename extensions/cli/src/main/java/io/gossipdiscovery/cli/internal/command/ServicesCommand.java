@@ -261,7 +261,7 @@ final class ServicesCommand extends ClusterCommand {
                     instance.version(),
                     where(it),
                     selection.entries().contains(it)
-                            ? "only by marked requests"
+                            ? "only by lane requests"
                             : called(selection, it));
         }
     }

@@ -150,7 +150,7 @@ final class NodeOptions {
             throw new IllegalArgumentException(
                     problem + " All seeds are on other machines, so " + fix);
         }
-        if (!isLiteral && texts.stream().noneMatch(it -> it.startsWith("localhost:"))) {
+        if (!isLiteral && texts.stream().noneMatch(it -> it.matches("localhost(:.*)?"))) {
             LoggerFactory.getLogger(NodeOptions.class)
                     .warn("{} If the seeds are on other machines, {}", problem, fix);
         }

@@ -74,7 +74,11 @@ class CanaryCommandTest {
         serve(mute, 90, 5, 200, 20);
         mute.messaging().respond("gossip-discovery.calls", query -> new byte[0]);
         assertThat(check("orders", "2.0").out())
-                .contains("Failed: orders-3 has reported no request");
+                .contains("Failed: No answer has come from orders-3");
+
+        cluster.kill(mute);
+        TestCluster.await(
+                () -> check("orders", "2.0").out().contains("Failed: orders-3 has crashed"));
     }
 
     @ParameterizedTest

@@ -10,7 +10,7 @@ import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.metrics.CallReport;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
-import io.gossipdiscovery.internal.transport.encryption.LaneMark;
+import io.gossipdiscovery.internal.transport.encryption.LaneHeader;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
 
@@ -48,9 +48,9 @@ class LaneCommandTest {
         assertThat(result.code()).isZero();
         assertThat(result.out()).startsWith("Gossip-Lane: ");
         assertThat(
-                        shared.laneMarks()
+                        shared.laneHeaders()
                                 .verify(result.out().strip().split(" ")[1])
-                                .map(LaneMark::services))
+                                .map(LaneHeader::services))
                 .contains(Set.of("orders"));
 
         Result readOnly =
@@ -225,7 +225,7 @@ class LaneCommandTest {
     @Test
     void aLaneIsListedAndItsCrashChangesNoExitCode() {
         assertThat(cluster.run("services").out())
-                .containsPattern("orders@pr-42 .* only by marked requests");
+                .containsPattern("orders@pr-42 .* only by lane requests");
         assertThat(cluster.run("members").out()).contains("orders-2@pr-42");
 
         inLane.close();

@@ -28,6 +28,7 @@ export interface Instance extends Omit<json.InstanceDescriptor, 'since' | 'state
     since?: number;
     isLatest: boolean; // whether it has the latest version of its service
     served?: json.Metrics & { share: number }; // if it has reported requests; the share is that of its service's
+    isSampled?: boolean; // whether only a sample of the members was asked
     calls?: json.FiguresDescriptor; // if this application calls its service
     faults: ReportedFault[]; // what its callers in the whole cluster report
     text?: string; // what the search looks at

@@ -24,6 +24,7 @@ export function setCalls({ instances }, { calls, callGraph }) {
     }
     for (const it of instances) {
         it.calls = own.get(it.key.toLowerCase());
+        it.isSampled = Boolean(callGraph && callGraph.asked < callGraph.members);
         it.served = it.registrar ? undefined : served.get(`${it.service}/${it.node}`.toLowerCase());
     }
 }
@@ -33,8 +34,8 @@ export function setCalls({ instances }, { calls, callGraph }) {
  *
  * @param {Instance} it
  */
-export function servedText({ served }) {
-    return served ? `served ${metricsText(served)}` : 'no requests measured';
+export function servedText({ served, isSampled }) {
+    return served ? `served ${metricsText(served)}` : `no requests measured${isSampled ? ', or not in the sample' : ''}`;
 }
 
 /**

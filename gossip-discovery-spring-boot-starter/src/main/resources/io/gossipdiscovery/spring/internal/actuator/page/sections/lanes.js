@@ -62,7 +62,7 @@ function drawLane(report, lane) {
             ${drawShape(shape)}
             <span>
                 Lane <button class="link" data-service=${laneName(lane)}>${lane.lane}</button>${' '}
-                <small>${where}, ${label}${!usable.length && ': marked calls fail'}${figures}</small>
+                <small>${where}, ${label}${!usable.length && ': lane calls fail'}${figures}</small>
             </span>
         </li>`;
 }

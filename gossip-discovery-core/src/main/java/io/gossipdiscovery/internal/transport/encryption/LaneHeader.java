@@ -6,22 +6,22 @@ import java.util.Set;
 
 /**
  * The value of the header that sends a request to a lane, such as {@code
- * pr-42:orders+stock:SIGNATURE}. {@link LaneMarks} creates and verifies it.
+ * pr-42:orders+stock:SIGNATURE}. {@link LaneHeaders} creates and verifies it.
  *
  * @param services the services under test, in lower case. Their shared instances must not answer
  * @param header the whole value, which is a credential
  */
-public record LaneMark(String lane, Set<String> services, String header) {
-    public static final String HEADER = "Gossip-Lane";
+public record LaneHeader(String lane, Set<String> services, String header) {
+    public static final String NAME = "Gossip-Lane";
 
     /** Reads any text, and does not verify it. */
-    public static LaneMark parse(String header) {
+    public static LaneHeader parse(String header) {
         String[] parts = header.split(":", 3);
         List<String> services =
                 parts.length < 2 || parts[1].isEmpty()
                         ? List.of()
                         : List.of(parts[1].toLowerCase(Locale.ROOT).split("\\+", -1));
-        return new LaneMark(parts[0], Set.copyOf(services), header);
+        return new LaneHeader(parts[0], Set.copyOf(services), header);
     }
 
     public boolean names(String service) {

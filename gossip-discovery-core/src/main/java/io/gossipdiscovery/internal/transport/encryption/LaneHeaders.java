@@ -14,12 +14,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Creates and verifies a {@link LaneMark}. Its signature is an HMAC of the lane and the services.
+ * Creates and verifies a {@link LaneHeader}. Its signature is an HMAC of the lane and the services.
  *
- * @param isLoopback whether only this machine reaches the node. Without a key, a mark then has no
- *     signature, and may consist of the lane alone
+ * @param isLoopback whether only this machine reaches the node. Without a key, a lane header then
+ *     has no signature, and may consist of the lane alone
  */
-public record LaneMarks(KeyRing keys, boolean isLoopback) {
+public record LaneHeaders(KeyRing keys, boolean isLoopback) {
     private static final Pattern SERVICE = Pattern.compile("[\\w.-]+");
 
     /** Returns whether a name has only letters, digits, dots, hyphens and underscores. */
@@ -27,8 +27,8 @@ public record LaneMarks(KeyRing keys, boolean isLoopback) {
         return SERVICE.matcher(service).matches();
     }
 
-    /** Returns the mark under the first key, or empty if these keys cannot create one. */
-    public Optional<LaneMark> create(String lane, Collection<String> services) {
+    /** Returns the lane header under the first key, or empty if these keys cannot create one. */
+    public Optional<LaneHeader> create(String lane, Collection<String> services) {
         String names =
                 services.stream()
                         .map(it -> it.toLowerCase(Locale.ROOT))
@@ -36,23 +36,23 @@ public record LaneMarks(KeyRing keys, boolean isLoopback) {
                         .sorted()
                         .collect(Collectors.joining("+"));
         String text = lane + ":" + names;
-        return (isUnsigned() ? Optional.of(text) : signed(text).findFirst()).map(LaneMark::parse);
+        return (isUnsigned() ? Optional.of(text) : signed(text).findFirst()).map(LaneHeader::parse);
     }
 
-    /** Returns the mark in a header, or empty unless it is valid under one of the keys. */
-    public Optional<LaneMark> verify(String header) {
-        LaneMark mark = LaneMark.parse(header);
-        if (!ServiceLane.isName(mark.lane())
-                || !mark.services().stream().allMatch(LaneMarks::canName)) {
+    /** Returns the lane header in a header, or empty unless it is valid under one of the keys. */
+    public Optional<LaneHeader> verify(String header) {
+        LaneHeader laneHeader = LaneHeader.parse(header);
+        if (!ServiceLane.isName(laneHeader.lane())
+                || !laneHeader.services().stream().allMatch(LaneHeaders::canName)) {
             return Optional.empty();
         }
-        int end = header.indexOf(':', mark.lane().length() + 1);
+        int end = header.indexOf(':', laneHeader.lane().length() + 1);
         boolean isValid =
                 end < 0
                         ? isUnsigned()
                         : signed(header.substring(0, end))
                                 .anyMatch(it -> MessageDigest.isEqual(bytes(it), bytes(header)));
-        return isValid ? Optional.of(mark) : Optional.empty();
+        return isValid ? Optional.of(laneHeader) : Optional.empty();
     }
 
     private boolean isUnsigned() {
@@ -63,7 +63,7 @@ public record LaneMarks(KeyRing keys, boolean isLoopback) {
         Base64.Encoder encoder = Base64.getUrlEncoder().withoutPadding();
         return keys.keys().stream()
                 .filter(it -> it != EncryptionKey.PLAIN && !it.isReadOnly())
-                .map(it -> text + ":" + encoder.encodeToString(it.signMark(text)));
+                .map(it -> text + ":" + encoder.encodeToString(it.signLaneHeader(text)));
     }
 
     private static byte[] bytes(String text) {

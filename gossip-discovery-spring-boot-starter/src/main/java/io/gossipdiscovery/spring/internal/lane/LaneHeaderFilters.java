@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.lane;
 
-import io.gossipdiscovery.internal.transport.encryption.LaneMark;
+import io.gossipdiscovery.internal.transport.encryption.LaneHeader;
 
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -26,16 +26,16 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Check the mark of each incoming request, and hand its {@link IncomingHeaders} to the calls that
- * it causes. They answer a {@link LaneException} with its message.
+ * Check the lane header of each incoming request, and hand its {@link IncomingHeaders} to the calls
+ * that it causes. They answer a {@link LaneException} with its message.
  */
-public final class MarkFilters {
+public final class LaneHeaderFilters {
     private static final String TEXT = "text/plain;charset=UTF-8";
 
-    /** A cache must not serve the refusal to requests without the mark. */
+    /** A cache must not serve the refusal to requests without the lane header. */
     private static final String NO_STORE = "no-store";
 
-    private MarkFilters() {}
+    private LaneHeaderFilters() {}
 
     /** The filter for servlets. A separate management server does not get it. */
     public static final class ForServlets extends OncePerRequestFilter implements Ordered {
@@ -72,13 +72,13 @@ public final class MarkFilters {
         }
 
         private void admit(HttpServletRequest request) {
-            LaneMark mark =
-                    request.getHeader(LaneMark.HEADER) == null
+            LaneHeader laneHeader =
+                    request.getHeader(LaneHeader.NAME) == null
                             ? null
                             : lanes.get()
-                                    .admit(Collections.list(request.getHeaders(LaneMark.HEADER)));
+                                    .admit(Collections.list(request.getHeaders(LaneHeader.NAME)));
             IncomingHeaders headers =
-                    new IncomingHeaders(mark, request.getHeader(IncomingHeaders.FAILOVER));
+                    new IncomingHeaders(laneHeader, request.getHeader(IncomingHeaders.FAILOVER));
             request.setAttribute(IncomingHeaders.ATTRIBUTE, headers);
             ServerHttpObservationFilter.findObservationContext(request)
                     .ifPresent(it -> it.put(IncomingHeaders.class, headers));
@@ -119,10 +119,10 @@ public final class MarkFilters {
 
         private Mono<Void> admit(ServerWebExchange exchange, WebFilterChain chain) {
             HttpHeaders all = exchange.getRequest().getHeaders();
-            List<String> marks = all.get(LaneMark.HEADER);
+            List<String> laneHeaders = all.get(LaneHeader.NAME);
             IncomingHeaders headers =
                     new IncomingHeaders(
-                            marks == null ? null : lanes.admit(marks),
+                            laneHeaders == null ? null : lanes.admit(laneHeaders),
                             all.getFirst(IncomingHeaders.FAILOVER));
             ServerRequestObservationContext.findCurrent(exchange.getAttributes())
                     .ifPresent(it -> it.put(IncomingHeaders.class, headers));
