@@ -378,4 +378,9 @@ public final class Router {
         List<CatalogEntry> entries = called.stream().map(Candidate::instance).toList();
         return new Selection(candidates, entries, here, elsewhere, failover, isLastResort);
     }
+
+    /** Returns whether one of the instances of a service is confirmed to be running and ready. */
+    public static boolean isHealthy(List<CatalogEntry> entries) {
+        return entries.stream().anyMatch(it -> it.isUp() && !it.state().mayHaveStopped());
+    }
 }

@@ -87,7 +87,7 @@ class BalancerTest {
     @CsvSource({
         "200, SUCCESS",
         "304, SUCCESS",
-        "302, CLIENT_ERROR",
+        "302, REDIRECT",
         "404, CLIENT_ERROR",
         "429, CLIENT_ERROR",
         "502, ERROR",

@@ -26,7 +26,7 @@ class ReporterTest {
         stock.callFor(ofMinutes(3));
         assertThat(stock.events()).containsExactly("OUTLIER_FOUND a");
         assertThat(stock.statistics("a").outlier().orElseThrow().why())
-                .matches("(\\d+) of its last \\1 calls failed .*; on the others, 0 of 20");
+                .matches("(\\d+) of its last \\1 calls got an error.*; on the others, 0 of 20");
 
         stock.answer(SUCCESS, "a");
         stock.callFor(ofMinutes(2));

@@ -136,7 +136,7 @@ class StartTest {
     @ValueSource(
             strings = {
                 "",
-                "host",
+                "7946",
                 "host:",
                 ":7946",
                 "host:0",
@@ -144,11 +144,9 @@ class StartTest {
                 "host:x",
                 "a b:7946",
                 "::1:7946",
-                "[::1]",
-                "http://host:7946",
-                "10.0.0.7"
+                "http://host:7946"
             })
-    void aSeedMustBeHostAndPort(String seed) {
+    void aMalformedSeedIsRefused(String seed) {
         assertThatThrownBy(() -> RunningNode.start(NodeConfig.lan().seeds(seed)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("'" + seed + "'");

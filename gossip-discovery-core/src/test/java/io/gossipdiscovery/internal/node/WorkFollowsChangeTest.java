@@ -8,7 +8,6 @@ import io.gossipdiscovery.internal.balancer.Symptom;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.node.MeasuredNode.Cost;
 import io.gossipdiscovery.internal.report.metrics.CallReport;
-import io.gossipdiscovery.internal.report.metrics.MemberSample;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,7 +87,9 @@ class WorkFollowsChangeTest {
         System.out.printf(
                 "Idle: %.1f packets a second. Pages add %.1f queries and %d bytes%n",
                 idlePackets, packets, bytes);
-        assertThat(packets).isBetween(20.0, MemberSample.SIZE / 2.0);
+        assertThat(packets)
+                .as("two members of each application in two seconds")
+                .isBetween(20.0, 50.5);
         assertThat(bytes).isLessThan(300_000);
     }
 

@@ -10,6 +10,7 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.report.Sentences;
 import io.gossipdiscovery.internal.report.history.TerminatedInstance;
 import io.gossipdiscovery.internal.report.metrics.CallGraph;
@@ -251,7 +252,7 @@ public final class CallSurvey {
      * cause it have their own entry.
      */
     private Optional<Problem> detour(String service, List<Called> all) {
-        boolean isHealthy = CatalogProblems.isHealthy(catalog.all(service));
+        boolean isHealthy = Router.isHealthy(catalog.all(service));
         List<Called> diverted =
                 all.stream()
                         .filter(it -> !it.callee().detour().isEmpty())

@@ -77,11 +77,6 @@ public final class CatalogProblems {
         return found;
     }
 
-    /** Returns whether one of the instances of a service is confirmed to be running and ready. */
-    public static boolean isHealthy(List<CatalogEntry> entries) {
-        return entries.stream().anyMatch(it -> it.isUp() && !it.state().mayHaveStopped());
-    }
-
     /**
      * Returns whether all calls to a service go to instances that may have stopped, because they
      * are suspect, dead or unconfirmed. Returns false for a service in another site, such as {@code

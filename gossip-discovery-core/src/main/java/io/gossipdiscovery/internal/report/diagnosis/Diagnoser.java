@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.report.diagnosis;
 
+import static io.gossipdiscovery.internal.catalog.Router.isHealthy;
 import static io.gossipdiscovery.internal.report.Sentences.byName;
 import static io.gossipdiscovery.internal.report.Sentences.names;
-import static io.gossipdiscovery.internal.report.diagnosis.CatalogProblems.isHealthy;
 import static io.gossipdiscovery.model.ProblemKind.CALLS_UNKNOWN;
 import static io.gossipdiscovery.model.ProblemKind.FAILOVER;
 import static io.gossipdiscovery.model.ProblemKind.INSTANCES_LOST;

@@ -96,18 +96,20 @@ record GroupAnomaly<T extends MemberCounts>(Anomaly anomaly, List<T> affected, L
      */
     private static boolean areSpared(Anomaly anomaly, List<BadCallRate> others) {
         BadCallRate own = anomaly.stated;
-        Predicate<BadCallRate> isSimilar =
-                it -> anomaly.threshold.isReachedBy(it) && it.value() * CLEARLY_WORSE > own.value();
         BadCallRate meanwhile = NONE;
         for (int i = others.size() - 1; i >= 0; i--) {
             if (others.get(i).fromAge() < own.toAge()) {
                 meanwhile = meanwhile.plus(others.get(i));
             }
-            if (isSimilar.test(meanwhile) && anomaly.threshold.isExceededBy(meanwhile)) {
+            if (anomaly.threshold.isExceededBy(meanwhile)
+                    && meanwhile.evidenceAbove(own.value() / CLEARLY_WORSE) > BadCallRate.LIKELY) {
                 return false;
             }
         }
-        return !isSimilar.test(meanwhile) && own.evidenceAbove(meanwhile) > SIGNIFICANT;
+        boolean isSimilar =
+                anomaly.threshold.isReachedBy(meanwhile)
+                        && meanwhile.value() * CLEARLY_WORSE > own.value();
+        return !isSimilar && own.evidenceAbove(meanwhile) > SIGNIFICANT;
     }
 
     private static <T extends MemberCounts> GroupAnomaly<T> of(

@@ -279,7 +279,7 @@ final class Outages {
                 subject,
                 Problem.Severity.of(outage.isCritical()),
                 first.summary(),
-                String.join(" ", detail).strip(),
+                String.join(" ", detail),
                 anomaly.isDated() ? CallGraph.timeOf(anomaly.age(), now) : null,
                 anomaly.earlierRate(),
                 own.stream().map(ServiceAnomaly::service).distinct().toList(),

@@ -8,6 +8,7 @@ import io.gossipdiscovery.internal.balancer.CallSeries;
 import io.gossipdiscovery.internal.balancer.CallWindow;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;
@@ -137,7 +138,7 @@ public final class ProblemTracker {
                 active.add(it.service());
                 // A detour around healthy instances follows errors, which are judged above.
                 if (it.hasFallenBack().getAsBoolean()
-                        && !CatalogProblems.isHealthy(catalog.all(it.service()))) {
+                        && !Router.isHealthy(catalog.all(it.service()))) {
                     found.add(fallback(it.service()));
                     fallenBack.add(it.service());
                 }

@@ -247,14 +247,15 @@ final class ServiceAnomaly {
                         it.meanwhile().counts());
     }
 
-    /** Returns the sentences below the summary. Some may be empty. */
+    /** Returns the sentences below the summary. */
     List<String> details() {
-        List<String> all = new ArrayList<>(List.of(whatFails()));
+        List<String> all = new ArrayList<>();
         if (outliers == null) {
             all.add(anomaly.evidence(latestError()));
         } else if (outliers.anomaly() != anomaly) {
             all.add(rate());
         }
+        all.add(whatFails());
         if (called != null && sparesCallers()) {
             all.add(
                     "Of the calls from %s, %s %s."
@@ -265,6 +266,7 @@ final class ServiceAnomaly {
         } else if (!affected.isEmpty()) {
             all.add("This affects " + names(callers().stream()) + ".");
         }
+        all.remove("");
         return all;
     }
 

@@ -3,10 +3,10 @@ package io.gossipdiscovery.internal.report.history;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.common.ListChange;
 import io.gossipdiscovery.internal.common.LruMap;
-import io.gossipdiscovery.internal.report.diagnosis.CatalogProblems;
 import io.gossipdiscovery.internal.report.diagnosis.Diagnoser;
 import io.gossipdiscovery.internal.report.history.Explanation.Agreement;
 import io.gossipdiscovery.internal.report.history.Explanation.Step;
@@ -162,8 +162,8 @@ public final class History implements MemberListener {
      */
     public void catalogChanged(CatalogSnapshot before, CatalogSnapshot after) {
         for (String service : after.changedSince(before)) {
-            boolean isHealthy = CatalogProblems.isHealthy(after.all(service));
-            if (isHealthy != CatalogProblems.isHealthy(before.all(service))) {
+            boolean isHealthy = Router.isHealthy(after.all(service));
+            if (isHealthy != Router.isHealthy(before.all(service))) {
                 synchronized (this) {
                     unhealthySince.compute(
                             service.toLowerCase(Locale.ROOT),

@@ -390,10 +390,11 @@ class DiagnoserTest {
     void aCrashIsToldUntilItsInstanceIsReplaced() {
         start("tax-2");
         set("tax-2", MemberStatus.DEAD, InstanceStatus.UP);
-        keeper = new CatalogKeeper(); // as after a refused port check
-        members.remove("tax-2");
         pass(5);
         start("tax-3", InstanceStatus.STARTING);
+        members.remove("tax-2");
+        keeper = new CatalogKeeper(); // as after a refused port check
+        set("tax-3", MemberStatus.ALIVE, InstanceStatus.STARTING);
         assertThat(diagnose()).map(Problem::subject).containsExactly("tax-2");
 
         set("tax-3", MemberStatus.ALIVE, InstanceStatus.UP);

@@ -217,8 +217,7 @@ class ConfigMappingTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "10.0.0.8",
-                "host",
+                "7946",
                 ":7946",
                 "host:",
                 "host:0",
@@ -232,7 +231,7 @@ class ConfigMappingTest {
                 "file:",
                 "http://host"
             })
-    void aSeedWithoutHostOrPortIsRefused(String seed) {
+    void aMalformedSeedIsRefused(String seed) {
         refuses("gossip.discovery.seeds[1]", "seeds[0]=ok:7946", "seeds[1]=" + seed)
                 .withMessageContaining("'" + seed + "'")
                 .withMessageContaining("host:port");

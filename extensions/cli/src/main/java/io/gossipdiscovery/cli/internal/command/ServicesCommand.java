@@ -13,7 +13,6 @@ import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
 import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.report.Sentences;
-import io.gossipdiscovery.internal.report.diagnosis.CatalogProblems;
 import io.gossipdiscovery.internal.report.history.TerminatedInstance;
 import io.gossipdiscovery.internal.report.metrics.CallGraph;
 import io.gossipdiscovery.internal.report.metrics.CallGraph.Metrics;
@@ -223,7 +222,7 @@ final class ServicesCommand extends ClusterCommand {
                         called(selection, it));
             }
             List<TerminatedInstance> ended = recentlyTerminated.ofService(service);
-            if (CatalogProblems.isHealthy(catalog.all(service))) {
+            if (Router.isHealthy(catalog.all(service))) {
                 ended = TerminatedInstance.dead(ended, entries);
             }
             ended.stream()

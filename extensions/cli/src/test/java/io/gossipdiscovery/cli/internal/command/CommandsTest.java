@@ -267,17 +267,17 @@ class CommandsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "10.0.0.8, 10.0.0.8:7946",
+        "10.0.0.8, 10.0.0.8",
         "10.0.0.8:80, 10.0.0.8:80",
-        "shop, shop:7946",
+        "shop, shop",
         "dns:shop-gossip, shop-gossip:7946",
-        "fd00::8, [fd00::8]:7946",
-        "[fd00::8], [fd00::8]:7946",
+        "fd00::8, [fd00::8]",
+        "[fd00::8], [fd00::8]",
         "[fd00::8]:80, [fd00::8]:80",
         "srv:_gossip._tcp.shop, srv:_gossip._tcp.shop",
         "file:seeds, file:seeds"
     })
-    void aSeedWithoutAPortGetsTheDefault(String given, String seed) {
+    void onlyADnsSeedGetsTheFirstDefaultPort(String given, String seed) {
         assertThat(DefaultPort.seed(given)).isEqualTo(seed);
     }
 

@@ -41,7 +41,7 @@ class NodeOptionsTest {
                         "--advertise=10.0.0.7",
                         "--zone=a");
 
-        assertThat(config.seeds()).containsExactly("shop:7000", "10.0.0.8:7946");
+        assertThat(config.seeds()).containsExactly("shop:7000", "10.0.0.8");
         assertThat(config.bind().advertisedAddress()).isEqualTo("10.0.0.7");
         assertThat(config.labels()).containsEntry("zone", "a");
         assertThat(config.tuning()).isEqualTo(NodeConfig.lan().tuning());

@@ -225,7 +225,8 @@ export type InstanceFault =
     | 'TIMED_OUT'
     | 'UNKNOWN_HOST'
     | 'TLS'
-    | 'BROKEN';
+    | 'BROKEN'
+    | 'TIMEOUT_OUTLIER';
 
 export type InstanceState =
     | 'UP'

@@ -35,8 +35,8 @@ export function drawServices(view) {
         ${view.layout === 'few' ? drawServiceColumns(view, rows) : drawServiceTable(view, rows)}
         ${graph && graph.services.length > 0 && html`
             <p class="soft note">
-                Figures cover the last minute and charts 15 minutes, from all callers. Each attempt counts. Shaded parts may
-                lack calls, because a caller has started since. ${sampleText(graph)}
+                Metrics cover the last minute and charts 15 minutes. Each attempt counts. Shaded parts may
+                lack requests, because a process has started since. ${sampleText(graph)}
             </p>`}`;
 }
 
