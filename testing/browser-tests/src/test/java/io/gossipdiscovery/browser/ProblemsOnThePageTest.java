@@ -45,7 +45,7 @@ class ProblemsOnThePageTest {
         browser.open(cluster.url("/actuator/gossip"));
         browser.await("main:not(:has(#problems))", "All 6 services are up.");
         cluster.leave("reports-1");
-        browser.await(AMBER, "reports has no instance (since");
+        browser.await(AMBER, "reports has no instance. Since");
 
         cluster.announce("edge-1", ProblemKind.BRIDGE_OPEN, "It asks for <b>no token</b>.");
         awaitHeadline(
@@ -64,7 +64,7 @@ class ProblemsOnThePageTest {
                 "site");
         cluster.keepFailing("stock");
         cluster.kill("agent-1");
-        browser.await(LIST, "No instance of billing is confirmed to be running (since");
+        browser.await(LIST, "No instance of billing is confirmed to be running. Since");
         save("last-resort");
         awaitHeadline(ALARM, "calls to stock fail", "calls");
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
@@ -151,6 +152,36 @@ class GeneratedFaultsTest {
                     chain.run(chain.random.nextDouble(20, 60));
                     answer(second, () -> 500);
                     watch(30, 180, it -> says(it, second, "fail"));
+                });
+    }
+
+    @Test
+    void outagesThatHaveEndedDoNotExplainAMilderOne() {
+        generate(
+                () -> {
+                    boolean isLatency = chain.chance(0.5);
+                    BiConsumer<String, Double> spoil =
+                            (name, share) ->
+                                    chain.of(name)
+                                            .forEach(
+                                                    it -> {
+                                                        it.usualSlow = isLatency ? share : 0;
+                                                        it.usualErrors = isLatency ? 0 : share;
+                                                    });
+                    for (String broken : List.of("tax", "tax", chain.pick(NAMES))) {
+                        spoil.accept(broken, 1.0);
+                        chain.run(35);
+                        spoil.accept(broken, 0.0);
+                        chain.run(chain.random.nextDouble(40, 80));
+                    }
+                    spoil.accept("orders", 0.15);
+                    watch(
+                            0,
+                            30,
+                            it ->
+                                    it.problems().stream()
+                                            .noneMatch(any -> any.subject().equals("tax")));
+                    watch(0, 30, it -> says(it, "orders"));
                 });
     }
 

@@ -286,7 +286,10 @@ final class Anomaly {
         if (stated.scaledCalls() > stated.calls()) {
             text.append(" in a sample");
         }
-        if (metric() == Metric.ERRORS && latestError != null && latestError != Symptom.ERROR) {
+        if (metric() == Metric.ERRORS
+                && latestError != null
+                && latestError != Symptom.ERROR
+                && !isOver()) {
             text.append(", of which the latest ").append(latestError.text());
         }
         if (metric() == Metric.LATENCY) {

@@ -28,6 +28,7 @@ import io.gossipdiscovery.internal.report.metrics.MemberCounts.Served;
 import io.gossipdiscovery.internal.report.metrics.MemberGroup;
 import io.gossipdiscovery.internal.report.metrics.MemberSample;
 import io.gossipdiscovery.internal.report.metrics.ServiceCounts;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.ServiceLane;
@@ -279,7 +280,7 @@ public final class CallSurvey {
     }
 
     /** Leaves out the instances that another problem has already named. */
-    private static Optional<Problem> avoided(String service, List<Edge> edges, List<String> named) {
+    private Optional<Problem> avoided(String service, List<Edge> edges, List<String> named) {
         Predicate<FaultyInstance> isNews = it -> !named.contains(it.instance());
         List<Edge> avoiding =
                 edges.stream()
@@ -303,8 +304,20 @@ public final class CallSurvey {
                                 false,
                                 who + names(all.stream().map(FaultyInstance::instance)) + ".",
                                 (isOne ? "" : "One example is " + first.instance() + ". ")
-                                        + Sentences.of(first.why()))
+                                        + Sentences.of(first.why())
+                                        + versionOf(first.instance(), service))
                         .about(List.of(service), null));
+    }
+
+    /** Returns a sentence with the version of an instance, if its service runs several. */
+    private String versionOf(String name, String service) {
+        List<Instance> all = catalog.all(service).stream().map(CatalogEntry::instance).toList();
+        boolean isRollout = all.stream().map(Instance::version).distinct().count() > 1;
+        return all.stream()
+                .filter(it -> isRollout && it.name().equals(name) && !it.version().isEmpty())
+                .findAny()
+                .map(it -> " It runs version " + it.version() + ".")
+                .orElse("");
     }
 
     private static Optional<Problem> unreachableFallbacks(List<ServiceCounts> counts) {

@@ -206,7 +206,8 @@ final class Outages {
                 inner.metric() == Metric.LATENCY && outer.metric() == Metric.ERRORS
                         ? Anomaly.MEMORY_SECONDS
                         : TOGETHER_SECONDS;
-        return !precedes(inner, outer, delay)
+        return outer.age() >= inner.healthySeconds - TOGETHER_SECONDS
+                && !precedes(inner, outer, delay)
                 && (!precedes(outer, inner, TOGETHER_SECONDS) || hasRisenWith(outer, inner));
     }
 
@@ -241,7 +242,8 @@ final class Outages {
                         .mapToInt(it -> inner.anomaly.threshold.rateOf(it, healthy).toAge())
                         .min()
                         .orElse(healthy);
-        return outer.threshold.isExceededBy(outer.between(0, seen - TOGETHER_SECONDS));
+        return outer.threshold.isExceededBy(
+                outer.between(0, Math.min(seen - TOGETHER_SECONDS, outer.stated.toAge())));
     }
 
     private static Problem describe(Outage outage, Instant now) {
