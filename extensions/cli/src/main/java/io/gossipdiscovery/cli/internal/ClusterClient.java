@@ -5,6 +5,7 @@ import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.SharedResult;
 import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
+import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
@@ -94,7 +95,9 @@ public final class ClusterClient {
         NoAnswerException failure = null;
         Set<String> lostHosts = new HashSet<>();
         for (Address node : candidates) {
-            if (lostHosts.contains(node.host())) {
+            if (lostHosts.contains(node.host())
+                    && node.port() > DefaultSeeds.FIRST_PORT
+                    && node.port() <= DefaultSeeds.LAST_PORT) {
                 continue; // each of its default ports would take another timeout
             }
             try {

@@ -25,10 +25,11 @@ import java.util.stream.Stream;
 record GroupAnomaly<T extends MemberCounts>(Anomaly anomaly, List<T> affected, List<T> spared) {
 
     /**
-     * Members stand out from others that have an anomaly too if their rate is this many times as
-     * high.
+     * Instances stand out from others that have errors too, if those have at most this part of
+     * their rate. Callers do not, because a circuit breaker lowers the rate of an equally affected
+     * one.
      */
-    private static final int CLEARLY_WORSE = 5;
+    private static final double CLEARLY_BETTER = 0.2;
 
     /** Judges the sum of all members. */
     static <T extends MemberCounts> Optional<GroupAnomaly<T>> ofAll(
@@ -85,8 +86,14 @@ record GroupAnomaly<T extends MemberCounts>(Anomaly anomaly, List<T> affected, L
         }
         Set<NodeId> ids = some.stream().map(it -> it.member().id()).collect(Collectors.toSet());
         List<T> others = all.stream().filter(it -> !ids.contains(it.member().id())).toList();
+        double tolerated = some.get(0) instanceof MemberCounts.Served ? CLEARLY_BETTER : 0;
         return Anomaly.among(MemberGroup.of(some), metric)
-                .filter(it -> areSpared(it, it.threshold.ratesOf(MemberGroup.of(others))))
+                .filter(
+                        it ->
+                                areSpared(
+                                        it,
+                                        it.threshold.ratesOf(MemberGroup.of(others)),
+                                        tolerated))
                 .map(it -> of(it, some, others));
     }
 
@@ -94,7 +101,7 @@ record GroupAnomaly<T extends MemberCounts>(Anomaly anomaly, List<T> affected, L
      * The others must have been good from the start. If they have had the same outage, it has
      * ended, and a member that has hardly had a call since does not know that yet.
      */
-    private static boolean areSpared(Anomaly anomaly, List<BadCallRate> others) {
+    private static boolean areSpared(Anomaly anomaly, List<BadCallRate> others, double tolerated) {
         BadCallRate own = anomaly.stated;
         BadCallRate meanwhile = NONE;
         for (int i = others.size() - 1; i >= 0; i--) {
@@ -102,13 +109,13 @@ record GroupAnomaly<T extends MemberCounts>(Anomaly anomaly, List<T> affected, L
                 meanwhile = meanwhile.plus(others.get(i));
             }
             if (anomaly.threshold.isExceededBy(meanwhile)
-                    && meanwhile.evidenceAbove(own.value() / CLEARLY_WORSE) > BadCallRate.LIKELY) {
+                    && meanwhile.evidenceAbove(tolerated * own.value()) > BadCallRate.LIKELY) {
                 return false;
             }
         }
         boolean isSimilar =
                 anomaly.threshold.isReachedBy(meanwhile)
-                        && meanwhile.value() * CLEARLY_WORSE > own.value();
+                        && meanwhile.value() > tolerated * own.value();
         return !isSimilar && own.evidenceAbove(meanwhile) > SIGNIFICANT;
     }
 

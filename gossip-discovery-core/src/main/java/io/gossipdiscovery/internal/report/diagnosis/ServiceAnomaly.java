@@ -184,14 +184,14 @@ final class ServiceAnomaly {
     }
 
     /**
-     * Returns whether most calls of one application fail, while the service answers others and
-     * knows of no errors. Timeouts do not count, because the others may only be more patient.
+     * Returns whether most calls of one application fail, while the service answers others and has
+     * not caused these errors. Timeouts do not count, because the others may only be more patient.
      */
     boolean isOfCaller() {
         return metric() == Metric.ERRORS
                 && anomaly.isMostlyBad()
                 && sparesCallers()
-                && !isSeenByInstances
+                && (!isSeenByInstances || latestError() == Symptom.NO_CONNECTION)
                 && callers().size() == 1
                 && latestError() != Symptom.TIMEOUT;
     }

@@ -21,7 +21,9 @@ import io.gossipdiscovery.model.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Joins the cluster and heals partitions. While this node has no peers, it pings the seeds.
@@ -41,8 +43,8 @@ public final class Joiner {
     /** One in this many rounds uses TCP, in case UDP is blocked. */
     private static final int ROUNDS_PER_TCP_ROUND = 3;
 
-    /** Further ports of one host count as further seeds. */
-    private static final int MAX_PORTS_PER_HOST = 10;
+    /** The number of addresses for which a seed without a port stands. */
+    private static final int PORTS_OF_A_MACHINE = 10;
 
     private static final int INITIAL_ROUNDS = 10;
 
@@ -52,6 +54,12 @@ public final class Joiner {
     private final MemberList members;
     private final PacketSender sender;
     private List<Address> seeds = List.of();
+
+    /**
+     * The addresses of each seed, which are pinged together. One live member among them is enough.
+     */
+    private List<List<Address>> seedGroups = List.of();
+
     private boolean areSeedsKnown;
 
     private final Timer round = new Timer();
@@ -78,8 +86,24 @@ public final class Joiner {
         others.remove(members.self().address());
         if (!others.equals(seeds)) {
             seeds = others;
+            seedGroups = group(addresses);
             startRoundIn(0);
         }
+    }
+
+    /**
+     * The ports of loopback stay separate, because a node has no other way to find the nodes there.
+     */
+    private List<List<Address>> group(List<Address> addresses) {
+        Map<String, List<Address>> byHost =
+                addresses.stream()
+                        .filter(it -> !it.isLoopback())
+                        .collect(Collectors.groupingBy(Address::host));
+        byHost.values().removeIf(it -> it.size() != PORTS_OF_A_MACHINE);
+        return seeds.stream()
+                .map(it -> byHost.getOrDefault(it.host(), List.of(it)))
+                .distinct()
+                .toList();
     }
 
     /**
@@ -116,8 +140,9 @@ public final class Joiner {
         }
         rounds++;
         boolean hasPeers = !members.live().isEmpty();
-        List<Address> missingSeeds = new ArrayList<>(seeds);
-        missingSeeds.removeIf(this::isLive);
+        List<List<Address>> missingSeeds = new ArrayList<>(seedGroups);
+        missingSeeds.removeIf(
+                it -> it.contains(members.self().address()) || it.stream().anyMatch(this::isLive));
         List<NodeId> dead = deadMembers();
         if (hasPeers && missingSeeds.isEmpty() && dead.isEmpty()) {
             return; // nobody is missing, so an idle node need not wake up
@@ -130,19 +155,13 @@ public final class Joiner {
         TransportKind transport =
                 rounds % ROUNDS_PER_TCP_ROUND == 0 ? TransportKind.TCP : TransportKind.UDP;
         if (!hasPeers) {
-            ping(transport, pick(seeds, MAX_ADDRESSES_PER_ROUND * portsPerHost()));
+            ping(transport, pick(seedGroups, MAX_ADDRESSES_PER_ROUND));
             dead.removeIf(member -> seeds.contains(member.address()));
         } else if (isInitial || rounds % 2 == 0 && !missingSeeds.isEmpty()) {
             ping(transport, pick(missingSeeds, count));
             return;
         }
         pick(dead, count).forEach(it -> pingDead(transport, it));
-    }
-
-    /** A seed may stand for all default ports of its host, most of which are unused. */
-    private int portsPerHost() {
-        long hosts = seeds.stream().map(Address::host).distinct().count();
-        return (int) Math.min(MAX_PORTS_PER_HOST, seeds.size() / Math.max(1, hosts));
     }
 
     private long pauseNanos() {
@@ -152,10 +171,11 @@ public final class Joiner {
                 : config.nanos(REJOIN_INTERVAL) * stretch;
     }
 
-    private void ping(TransportKind transport, List<Address> addresses) {
-        for (Address address : addresses) {
-            sender.pingAddress(transport, address);
-        }
+    private void ping(TransportKind transport, List<List<Address>> groups) {
+        groups.stream()
+                .flatMap(List::stream)
+                .filter(it -> !it.equals(members.self().address()))
+                .forEach(it -> sender.pingAddress(transport, it));
     }
 
     private void pingDead(TransportKind transport, NodeId member) {

@@ -88,7 +88,7 @@ export function drawCharts(view, graph, instances) {
                 ${marks.map(({ at, shape }) => html`<span class="mark" style=${place(at)}>${drawShape(shape)}</span>`)}
             </div>
             <p class="soft">
-                Counted by its ${isServed ? 'instances' : 'callers'}.
+                Counted by its ${isServed ? 'instances' : 'callers'}.<br />
                 ${p95Millis > 0 && ` Estimated latency: p50 ${latencyText(p50Millis)}, p95 ${latencyText(p95Millis)}, p99 ${latencyText(p99Millis)}.`}
             </p>
             ${marks.slice(-3).map(({ at, shape, text }) => html`<p>${drawShape(shape)} ${clock(at)} ${text}</p>`)}
