@@ -12,7 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A seed of the form {@code host:port}, with an IP address or a name as the host. */
+/**
+ * A seed of the form {@code host} or {@code host:port}, with an IP address or a name as the host.
+ */
 record HostSeed(String host, int port) implements SeedSource {
     /** Regular expression for a host name. It checks only the length and the allowed characters. */
     static final String NAME = "[\\p{L}\\p{N}._-]{1,253}";

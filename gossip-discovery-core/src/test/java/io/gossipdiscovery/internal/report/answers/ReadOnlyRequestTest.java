@@ -11,6 +11,7 @@ import io.gossipdiscovery.internal.balancer.CallWindow;
 import io.gossipdiscovery.internal.balancer.InstanceFault;
 import io.gossipdiscovery.internal.balancer.Symptom;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
+import io.gossipdiscovery.internal.report.diagnosis.CanaryCheck;
 import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.internal.report.history.TerminatedInstance;
 import io.gossipdiscovery.internal.report.metrics.CallGraph;
@@ -231,6 +232,15 @@ class ReadOnlyRequestTest {
                                                 + more)
                                 + more);
         assertFormat(new ReadOnlyRequest.Diagnose(), Optional.empty(), more -> "00" + more);
+    }
+
+    @Test
+    void theCheckOfACanaryHasItsBytesAndCanGetFields() {
+        var metrics = new CallGraph.Metrics(9, 8, 7, 6, 5, 4, 3, 2, 1);
+        assertFormat(
+                new ReadOnlyRequest.Canary(new CanaryCheck("s", "v", 5)),
+                Optional.of(new CanaryCheck.Result(true, "m", metrics, metrics)),
+                more -> "0101016d" + "090807060504030201".repeat(2) + more);
     }
 
     @Test

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A node joins the cluster, registers its first instance, and looks for missing nodes. */
 class JoinTest {
@@ -56,6 +58,22 @@ class JoinTest {
         List<Address> late = List.of(nodeId(3, 1).address(), nodeId(4, 1).address());
         joined.swim.setSeeds(joined.now, late);
         assertThat(searched(joined, 10)).containsExactlyInAnyOrderElementsOf(late);
+    }
+
+    @Test
+    void allPortsOfASeedMachineArePingedUntilOneIsAMember() {
+        TestNode joined = TestNode.withMembers(SEED);
+        List<Address> absent = tenPortsFrom(nodeId(3, 1).address());
+        joined.swim.setSeeds(
+                joined.now,
+                Stream.concat(tenPortsFrom(SEED.address()).stream(), absent.stream()).toList());
+        joined.runWithReplies(60_000);
+
+        assertThat(searched(joined, 10_000)).hasSameElementsAs(absent);
+    }
+
+    private static List<Address> tenPortsFrom(Address first) {
+        return IntStream.range(0, 10).mapToObj(it -> first.withPort(first.port() + it)).toList();
     }
 
     @Test

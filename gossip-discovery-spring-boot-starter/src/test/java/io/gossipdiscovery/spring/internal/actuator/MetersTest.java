@@ -101,7 +101,7 @@ class MetersTest {
                         get(shop, "prometheus")
                                 .lines()
                                 .filter(it -> it.startsWith("gossip_calls_total{")))
-                .hasSize(3 * (GossipMeters.MAX_UNKNOWN_NAMES + 2))
+                .hasSize(4 * (GossipMeters.MAX_UNKNOWN_NAMES + 2))
                 .allMatch(it -> it.endsWith(" 0.0"))
                 .anyMatch(it -> it.contains("other services"));
     }

@@ -75,7 +75,7 @@ class ProblemsTest {
                 .allMatch(Problem::affectsCalls)
                 .map(Problem::detail)
                 .satisfiesExactly(
-                        it -> assertThat(it).contains(Symptom.ERROR.text()),
+                        it -> assertThat(it).matches("That is (\\S+) of \\1\\."),
                         it -> assertThat(it).contains(Symptom.NO_INSTANCE.text()));
         assertThat(count("stock", "error"))
                 .isPositive()
@@ -122,7 +122,7 @@ class ProblemsTest {
                     .map(
                             it ->
                                     it.replaceAll(
-                                            "^100 % of the (?:latest )?calls to (\\w+) fail.*",
+                                            "^100 % of the (?:recent )?calls to (\\w+) fail.*",
                                             "$1"))
                     .containsExactly(services);
         }
