@@ -12,6 +12,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Counts the calls to one service, or the requests that this process serves, for 15 minutes, and
@@ -28,17 +30,24 @@ public final class CallWindow {
     /** The newest first. Seconds without calls are left out. */
     private final Deque<Second> seconds = new ArrayDeque<>();
 
+    /** The same calls in steps of 30 seconds, for {@link #roughSeries}. */
+    private final Deque<Second> steps = new ArrayDeque<>();
+
     private long lastErrors;
     private volatile @Nullable Long usedNanos;
     private volatile Symptom latestError = Symptom.ERROR;
     private volatile Consumer<Outcome> counter = any -> {};
 
-    /** The {@link CallCounts} of one second. */
+    /** The {@link CallCounts} of one second, or of the step that begins with it. */
     public static final class Second {
         private final long startNanos;
         private final int[] values = new int[CallCounts.SIZE];
 
-        private Second(long startNanos) {
+        /** The step that counts these calls too, or null if this is one. */
+        private final @Nullable Second step;
+
+        private Second(long startNanos, @Nullable Second step) {
+            this.step = step;
             this.startNanos = startNanos;
         }
 
@@ -47,7 +56,14 @@ public final class CallWindow {
         }
 
         private void add(Counter counter, int count) {
-            values[counter.ordinal()] += count;
+            add(counter.ordinal(), count);
+        }
+
+        private void add(int index, int count) {
+            values[index] += count;
+            if (step != null) {
+                step.add(index, count);
+            }
         }
 
         private void addTo(int[] sum, long age) {
@@ -79,7 +95,7 @@ public final class CallWindow {
     public synchronized void stopTiming(Second start, long durationNanos) {
         start.add(Counter.WAITING, -1);
         if (durationNanos > 0) {
-            start.values[CallCounts.FIRST_BIN + CallCounts.binOf(durationNanos)]++;
+            start.add(CallCounts.FIRST_BIN + CallCounts.binOf(durationNanos), 1);
         }
     }
 
@@ -117,13 +133,23 @@ public final class CallWindow {
 
     private Second current(long nowNanos) {
         markInUse(nowNanos);
-        if (seconds.isEmpty() || seconds.getFirst().age(nowNanos) > 0) {
-            seconds.addFirst(new Second(nowNanos));
-            while (seconds.getLast().age(nowNanos) >= CallSeries.SECONDS) {
-                seconds.removeLast();
+        Second step = newest(steps, CallSeries.STEP_SECONDS, null, nowNanos);
+        return newest(seconds, 1, step, nowNanos);
+    }
+
+    /**
+     * Returns the newest period, after starting another one if it has reached its length in
+     * seconds.
+     */
+    private static Second newest(
+            Deque<Second> periods, int length, @Nullable Second step, long nowNanos) {
+        if (periods.isEmpty() || periods.getFirst().age(nowNanos) >= length) {
+            periods.addFirst(new Second(nowNanos, step));
+            while (periods.getLast().age(nowNanos) >= CallSeries.SECONDS) {
+                periods.removeLast();
             }
         }
-        return seconds.getFirst();
+        return periods.getFirst();
     }
 
     /**
@@ -132,8 +158,27 @@ public final class CallWindow {
      * @param phase an age in seconds at which a bucket must begin
      */
     public synchronized CallSeries series(int phase, long nowNanos) {
+        return series(seconds.iterator(), phase, nowNanos);
+    }
+
+    /**
+     * Like {@link #series}, but several times cheaper, because the ages of calls beyond two minutes
+     * may be up to a step too high. Such series cannot be added up exactly.
+     */
+    public synchronized CallSeries roughSeries(int phase, long nowNanos) {
+        Predicate<Second> isRecent =
+                step -> step.age(nowNanos) < 2 * CallSeries.MINUTE + CallSeries.STEP_SECONDS;
+        List<Second> periods =
+                Stream.concat(
+                                seconds.stream()
+                                        .takeWhile(it -> it.step != null && isRecent.test(it.step)),
+                                steps.stream().dropWhile(isRecent))
+                        .toList();
+        return series(periods.iterator(), phase, nowNanos);
+    }
+
+    private CallSeries series(Iterator<Second> older, int phase, long nowNanos) {
         List<Bucket> buckets = new ArrayList<>();
-        Iterator<Second> older = seconds.iterator();
         Second next = older.hasNext() ? older.next() : null;
         int from = 0;
         for (int to = 1; to <= CallSeries.SECONDS && next != null; to++) {

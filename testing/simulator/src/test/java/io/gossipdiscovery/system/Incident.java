@@ -20,7 +20,7 @@ final class Incident {
         SOME_ERRORS,
         /** All requests get the status 401, which their callers turn into an error. */
         UNAUTHORIZED,
-        /** The same for 27 % of the requests, with the status 429. */
+        /** Of the requests, 27 % get the status 429. */
         RATE_LIMIT,
         /** Traffic rises fivefold, and 73 % of the requests get the status 429. */
         SURGE,

@@ -40,7 +40,7 @@ public record CanaryCheck(String service, String version, int minRequests) {
     /** By how much the error rate of the version may exceed that of the others. */
     private static final double ERROR_MARGIN = 0.02;
 
-    /** The same for the rates of client errors, of redirects and of slow requests. */
+    /** The margin for the rates of client errors, of redirects and of slow requests. */
     private static final double MARGIN = 0.05;
 
     /**

@@ -153,7 +153,7 @@ public final class ProblemTracker {
     private static List<Problem> judge(NamedBalancer named, long nowNanos) {
         CallWindow window = named.balancer().window();
         CallSeries series =
-                window.series(
+                window.roughSeries(
                         Math.floorMod(
                                 TimeUnit.NANOSECONDS.toSeconds(nowNanos), CallSeries.STEP_SECONDS),
                         nowNanos);

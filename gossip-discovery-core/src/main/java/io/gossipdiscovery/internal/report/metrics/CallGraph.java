@@ -122,7 +122,7 @@ public record CallGraph(
             Instant lastCall,
             List<FaultyInstance> faults) {}
 
-    /** Who has counted the metrics of a service. The two counts are never added. */
+    /** The side that has counted the metrics of a service. The two counts are never added. */
     public enum Source {
         CALLERS,
         INSTANCES

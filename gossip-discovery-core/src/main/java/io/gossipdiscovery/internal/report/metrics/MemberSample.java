@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * <p>The sample is stratified. Members are alike if they run the same version of an application,
  * except that those in their first minute form a group of their own, because they have counted
  * less. Each group contributes its oldest member, which remembers the most calls, and its newest
- * one, which shows a bad release first. The groups then take turns until the sample is full.
+ * one, which shows a bad release first. The rest of the sample is filled by round robin.
  */
 public final class MemberSample {
 

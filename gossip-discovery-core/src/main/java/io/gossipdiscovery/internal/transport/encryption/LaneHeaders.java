@@ -39,7 +39,7 @@ public record LaneHeaders(KeyRing keys, boolean isLoopback) {
         return (isUnsigned() ? Optional.of(text) : signed(text).findFirst()).map(LaneHeader::parse);
     }
 
-    /** Returns the lane header in a header, or empty unless it is valid under one of the keys. */
+    /** Parses a value of the header. Returns empty unless it is valid under one of the keys. */
     public Optional<LaneHeader> verify(String header) {
         LaneHeader laneHeader = LaneHeader.parse(header);
         if (!ServiceLane.isName(laneHeader.lane())
