@@ -98,8 +98,10 @@ final class Outages {
         }
         Set<ServiceAnomaly> passedOn =
                 all.stream().filter(this::isPassedOn).collect(Collectors.toSet());
+        // In a cycle, a caller that fails alone is the strongest evidence of the origin.
         all.sort(
-                Comparator.<ServiceAnomaly, Boolean>comparing(passedOn::contains)
+                Comparator.comparing((ServiceAnomaly it) -> !it.isOfCaller())
+                        .thenComparing(passedOn::contains)
                         .thenComparing(LIKELIEST_FIRST));
     }
 
