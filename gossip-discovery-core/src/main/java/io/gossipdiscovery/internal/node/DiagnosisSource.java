@@ -6,6 +6,8 @@ import io.gossipdiscovery.internal.report.diagnosis.CallSurvey;
 import io.gossipdiscovery.internal.report.diagnosis.CanaryCheck;
 import io.gossipdiscovery.internal.report.diagnosis.Diagnoser;
 import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
+import io.gossipdiscovery.internal.report.history.Observations;
+import io.gossipdiscovery.internal.report.history.TerminatedInstance;
 import io.gossipdiscovery.internal.report.metrics.CallGraph.Gap;
 import io.gossipdiscovery.internal.report.metrics.CallReport;
 import io.gossipdiscovery.internal.report.metrics.LocalCalls;
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Collects what the {@link Diagnoser} needs. It asks the members for their calls on demand, and
@@ -87,8 +91,15 @@ final class DiagnosisSource {
     }
 
     private CompletableFuture<CanaryCheck.Result> run(CanaryCheck check) {
-        return survey(check::includes)
-                .thenApply(it -> it.evaluate(check, node.history().observations().crashes()));
+        return survey(check::includes).thenApply(it -> it.evaluate(check, deaths()));
+    }
+
+    /** Returns the crashes, and the deaths for which silence is the only evidence. */
+    private List<TerminatedInstance> deaths() {
+        Observations seen = node.history().observations();
+        return Stream.concat(seen.crashes().stream(), seen.terminated().stream())
+                .filter(TerminatedInstance::isCrash)
+                .toList();
     }
 
     private Diagnosis diagnose(@Nullable Diagnosis ofCalls) {

@@ -178,7 +178,7 @@ public record CanaryCheck(String service, String version, int minRequests) {
                 .map(
                         it ->
                                 it.instance().name()
-                                        + " has crashed in the last five minutes. Look at its log.");
+                                        + " has crashed or stopped replying in the last five minutes. Look at its log.");
     }
 
     private static Optional<String> silence(List<String> silent) {
