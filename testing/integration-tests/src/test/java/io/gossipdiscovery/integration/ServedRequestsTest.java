@@ -159,7 +159,7 @@ class ServedRequestsTest {
             await().atMost(LIMIT).until(() -> counts(name).waiting() == 1);
         }
 
-        assertNoOutcomeSince(name, before);
+        assertNoErrorSince(name, before);
     }
 
     @Test
@@ -167,13 +167,15 @@ class ServedRequestsTest {
         CallCounts before = counts("mvc");
         assertThat(send("mvc", "GET /poll", "Accept: */*")).startsWith("HTTP/1.1 503");
 
-        assertNoOutcomeSince("mvc", before);
+        assertNoErrorSince("mvc", before);
     }
 
-    private void assertNoOutcomeSince(String name, CallCounts before) {
+    private void assertNoErrorSince(String name, CallCounts before) {
         await().atMost(LIMIT).until(() -> counts(name).waiting() == 0);
         assertThat(counts(name).timed()).isEqualTo(before.timed() + 1);
-        assertThat(counts(name).calls()).as("%s", failures(name)).isEqualTo(before.calls());
+        // Spring Framework 6 observes a long poll that times out as a success.
+        assertThat(counts(name).errors()).as("%s", failures(name)).isEqualTo(before.errors());
+        assertThat(counts(name).clientErrors()).isEqualTo(before.clientErrors());
     }
 
     private String send(String name, String request, String header) throws IOException {

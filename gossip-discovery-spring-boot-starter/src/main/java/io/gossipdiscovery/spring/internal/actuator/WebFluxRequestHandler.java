@@ -40,7 +40,11 @@ public final class WebFluxRequestHandler
 
     @Override
     int status(ServerRequestObservationContext context) {
-        if (context.isConnectionAborted()) {
+        // An aborted upload can fail the handler before Spring learns that the connection has
+        // closed.
+        Throwable error = context.getError();
+        if (context.isConnectionAborted()
+                || error != null && error.getClass().getSimpleName().equals("AbortedException")) {
             return NO_OUTCOME;
         }
         HttpStatusCode status = Objects.requireNonNull(context.getResponse()).getStatusCode();
