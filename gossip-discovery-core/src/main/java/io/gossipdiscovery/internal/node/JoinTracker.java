@@ -74,9 +74,7 @@ public final class JoinTracker {
     /** If none of the configured seeds has an address, one of them may still appear. */
     private boolean hasNoOtherSeed(List<SeedLookup> lookups, Address self) {
         List<Address> found = lookups.stream().flatMap(it -> it.addresses().stream()).toList();
-        return found.isEmpty()
-                ? !hasConfiguredSeeds
-                : lookups.stream().allMatch(it -> it.missing(self::equals).isEmpty());
+        return found.isEmpty() ? !hasConfiguredSeeds : found.stream().allMatch(self::equals);
     }
 
     private static boolean isMissing(SeedLookup seed, List<Member> members) {

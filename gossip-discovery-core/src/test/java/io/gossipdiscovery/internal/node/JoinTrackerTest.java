@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.diagnostics.JoinStatus.State;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
+import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
@@ -45,6 +46,15 @@ class JoinTrackerTest {
         assertThat(tracker.status()).isEqualTo(new JoinStatus(State.ALONE, false));
 
         meetPeer(MemberStatus.ALIVE);
+
+        assertThat(tracker.status().hasView()).isFalse();
+    }
+
+    @Test
+    void aNodeOnTheOnlySeedMachineMayHaveAPeerAtAnotherPort() {
+        seeds = List.of(Seeds.lookUp("10.0.0.1"));
+
+        tracker.update(false, false);
 
         assertThat(tracker.status().hasView()).isFalse();
     }

@@ -8,6 +8,7 @@ import org.slf4j.Logger;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -101,10 +102,14 @@ public final class Seeds implements SeedSource {
         return sources.stream().map(source -> source.answer).toList();
     }
 
+    /**
+     * Returns the addresses by port. A client that tries them in turn thus gets to the next machine
+     * without first waiting for each default port of a lost one.
+     */
     @Override
     public List<Address> resolve() {
         resolve(Runnable::run, found -> {});
-        return addresses();
+        return addresses().stream().sorted(Comparator.comparingInt(Address::port)).toList();
     }
 
     /**

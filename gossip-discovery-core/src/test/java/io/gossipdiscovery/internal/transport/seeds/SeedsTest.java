@@ -63,4 +63,11 @@ class SeedsTest {
         assertThat(host.missing(it -> it.port() == 7947)).isEmpty();
         assertThat(Seeds.lookUp("10.0.0.8:7946").missing(it -> it.port() == 7947)).hasSize(1);
     }
+
+    @Test
+    void aClientTriesEachMachineBeforeTheNextPort() {
+        assertThat(Seeds.parse(List.of("10.0.0.8", "10.0.0.9")).resolve())
+                .map(Address::toString)
+                .startsWith("10.0.0.8:7946", "10.0.0.9:7946", "10.0.0.8:7947");
+    }
 }

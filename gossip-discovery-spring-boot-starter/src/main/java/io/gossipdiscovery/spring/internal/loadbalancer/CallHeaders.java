@@ -53,7 +53,7 @@ public final class CallHeaders {
 
     /**
      * Returns the lane header of a call. A gateway's own filters may have removed the incoming
-     * mark.
+     * header.
      */
     static @Nullable LaneHeader laneHeaderOf(
             Lanes lanes, Request<?> request, IncomingHeaders incoming) {
