@@ -63,6 +63,8 @@ class ActuatorTest {
         shop = start("shop", "gossip.discovery.zone=n1", "gossip.discovery.metadata.colour=red");
         stock = start("stock");
         await().atMost(LIMIT).until(() -> serves(shop, "stock") && serves(stock, "shop"));
+        // The nodes can know each other before the first probe is answered.
+        await().atMost(LIMIT).until(() -> get(shop, "gossip").contains("\"lastReply\""));
     }
 
     @AfterAll
