@@ -42,6 +42,7 @@ class SwitchedOffSampleIT {
     }
 
     @ParameterizedTest
+    @Tag("release")
     @EnabledIfSystemProperty(named = "sample.aot", matches = "true")
     @CsvSource({
         "gossip.discovery.enabled, false, is false",
